@@ -17,11 +17,11 @@ write_wheel() {
     rm -r "$work/python"
 }
 
-# add_to_jar PREFIX MACHINE
+# add_to_jar PREFIX TARGET
 add_to_jar() {
     local resources=$work/junit/src/main/resources/org/brokerscope/junit
     mkdir -p "$resources"
-    jar --create --no-manifest --file "$resources/Linux-${2/x86_64/amd64}.zip" -C "$1" .
+    jar --create --no-manifest --file "$resources/${2/macos-arm64/mac-aarch64}.zip" -C "$1" .
 }
 
 write_jar() {

@@ -28,5 +28,5 @@ patchelf --force-rpath --set-rpath "\$ORIGIN/../lib" "$native/bin/brokerscope"
 # shellcheck source=.packaging/bundles.sh
 source "$root/.packaging/bundles.sh"
 write_wheel "$native" "manylinux_$(getconf GNU_LIBC_VERSION | cut -d ' ' -f 2 | tr . _)_$(uname -m)"
-add_to_jar "$native" "$(uname -m)"
+add_to_jar "$native" "linux-$(uname -m)"
 write_jar

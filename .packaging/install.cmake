@@ -4,6 +4,10 @@
 
 set(packaging ${PROJECT_SOURCE_DIR}/.packaging)
 set(made ${PROJECT_BINARY_DIR}/made)  # by the programs themselves, at every installation
+set(native $<TARGET_FILE:brokerscope>)
+if(BROKERSCOPE_PORTABLE)
+    set(native ${PROJECT_SOURCE_DIR}/build/release/bin/brokerscope)
+endif()
 
 install(TARGETS brokerscope RUNTIME DESTINATION bin COMPONENT command)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios DESTINATION share/brokerscope COMPONENT command)
@@ -18,9 +22,9 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/build/web/app/ DESTINATION share/brokers
 install(CODE "
     file(MAKE_DIRECTORY \"${made}\")
     file(LOCK \"${made}\" DIRECTORY)
-    execute_process(COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} \"$<TARGET_FILE:brokerscope>\" schema
+    execute_process(COMMAND \"${native}\" schema
         OUTPUT_FILE \"${made}/scenario.schema.json\" COMMAND_ERROR_IS_FATAL ANY)
-    execute_process(COMMAND ${CMAKE_CROSSCOMPILING_EMULATOR} \"$<TARGET_FILE:brokerscope>\" manual COMMAND gzip -9n
+    execute_process(COMMAND \"${native}\" manual COMMAND gzip -9n
         OUTPUT_FILE \"${made}/brokerscope.1.gz\" COMMAND_ERROR_IS_FATAL ANY)"
     COMPONENT command)
 install(FILES ${made}/scenario.schema.json DESTINATION share/brokerscope COMPONENT command)

@@ -10,20 +10,30 @@ jobs:
       - run: apt-get update && apt-get install -y ca-certificates git
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
-      - run: ./dev package --target linux-x86_64,linux-aarch64
+      - run: ./dev package --target all
       - uses: actions/upload-artifact@v4
         with: {name: packages, path: build/portable}
   self-test:
     needs: package
     strategy:
+      fail-fast: false
       matrix:
-        system: [ubuntu-22.04, ubuntu-24.04-arm]
+        include:
+          - {system: ubuntu-22.04, target: linux-x86_64}
+          - {system: ubuntu-24.04-arm, target: linux-aarch64}
+          - {system: macos-14, target: macos-arm64}
+          - {system: windows-2022, target: windows-x86_64}
     runs-on: ${{ matrix.system }}
+    defaults: {run: {shell: bash}}
     steps:
       - uses: actions/download-artifact@v4
         with: {name: packages}
-      - run: |
-          tar -xf brokerscope-*-linux-"$(uname -m)".tar.gz --strip-components 1
-          bin/brokerscope self-test --all
-          docker load -i brokerscope-*-linux-"$(uname -m)".oci.tar
-          docker run --rm "$(bin/brokerscope --version | tr ' ' :)" serve --for 1s
+      - if: runner.os == 'Windows'
+        run: unzip -q brokerscope-*-${{ matrix.target }}.zip
+      - if: runner.os != 'Windows'
+        run: tar -xf brokerscope-*-${{ matrix.target }}.tar.gz
+      - run: brokerscope-*/bin/brokerscope* self-test --all
+      - if: runner.os == 'Linux'
+        run: |
+          docker load -i brokerscope-*-${{ matrix.target }}.oci.tar
+          docker run --rm "$(brokerscope-*/bin/brokerscope --version | tr ' ' :)" serve --for 1s

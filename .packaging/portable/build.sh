@@ -1,17 +1,15 @@
 #!/usr/bin/env bash
-# build.sh TARGET: cross-compiles a static executable into build/TARGET/bin, with Zig and musl.
+# build.sh TARGET: cross-compiles the command into build/TARGET/bin, with Zig.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # shellcheck source=.ci/tool_cache.sh
 source .ci/tool_cache.sh
-target=$1 machine=${1#linux-}
-# The oldest processors with an instruction for CRC-32C.
-cpu=x86_64_v2
-[ "$machine" = x86_64 ] || cpu=generic+crc
-
-.ci/install python .packaging/portable/requirements.txt build/tools/zig
+# shellcheck source=.packaging/portable/targets.sh
+source .packaging/portable/targets.sh
+target=$1
+choose_target "$target"
+install_zig
 .packaging/fetch.sh build/tools portable
-zig=$(realpath build/tools/zig/lib/*/site-packages/ziglang/zig)
 sources=$(realpath build/tools/portable-sources)
 
 # Compilers that take one word to call, and OpenSSL, which has a build system of its own.
@@ -20,30 +18,28 @@ make_toolchain() {
     mkdir -p "$1"/{bin,work}
     for tool in cc c++ ar ranlib; do
         flags=
-        [[ $tool != c* ]] || flags="-target $machine-linux-musl -mcpu=$cpu -fsigned-char -g0"
+        [[ $tool != c* ]] || flags=$target_flags
         printf '#!/bin/sh\nexec "%s" %s %s "$@"\n' "$zig" "$tool" "$flags" >"$1/bin/$tool"
         chmod +x "$1/bin/$tool"
     done
     echo "building OpenSSL for $target" >&2
     (
         cd "$1/work"
-        perl "$sources/openssl/Configure" "$target" --prefix=/ --libdir=lib --openssldir=/etc/ssl \
+        perl "$sources/openssl/Configure" "$openssl" --prefix=/ --libdir=lib --openssldir=/etc/ssl \
             no-{shared,module,dso,engine,async,legacy,tests,autoload-config,cmp,cms,ct,ts,srp} \
-            CC="$1/bin/cc" AR="$1/bin/ar" RANLIB="$1/bin/ranlib" CFLAGS="-O2 -w"
-        make --jobs "$(nproc)" install_dev DESTDIR="$1"
+            CC="$1/bin/cc" AR="$1/bin/ar" RANLIB="$1/bin/ranlib" CFLAGS="-O2 -w -DOPENSSL_NO_APPLE_CRYPTO_RANDOM"
+        make --jobs "$(nproc)" install_dev RANLIB="$1/bin/ranlib" DESTDIR="$1"
     ) >"$1/openssl.log"
     rm -r "$1/work"
 }
-cached_tool "$target" "$zig $sources $cpu $(declare -f make_toolchain)" "build/tools/$target" make_toolchain
+cached_tool "$target" "$zig $sources $target_flags $(declare -f make_toolchain)" "build/tools/$target" make_toolchain
 tools=$(realpath "build/tools/$target")
 
-emulator=
-[ "$machine" = "$(uname -m)" ] || emulator=qemu-$machine
 # CMake drops all other settings if the compiler changes.
 grep -qsF "$tools/bin" "build/$target/CMakeCache.txt" || rm -rf "build/$target"
-cmake -G Ninja -B "build/$target" -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR="$machine" \
+cmake -G Ninja -B "build/$target" -DCMAKE_SYSTEM_NAME="$system" -DCMAKE_SYSTEM_PROCESSOR="$machine" \
     -DCMAKE_C_COMPILER="$tools/bin/cc" -DCMAKE_CXX_COMPILER="$tools/bin/c++" -DCMAKE_AR="$tools/bin/ar" \
-    -DCMAKE_RANLIB="$tools/bin/ranlib" -DCMAKE_CROSSCOMPILING_EMULATOR="$emulator" \
+    -DCMAKE_RANLIB="$tools/bin/ranlib" -DCMAKE_INSTALL_NAME_TOOL=true \
     -DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY -DCMAKE_FIND_ROOT_PATH="$tools" \
     -DCMAKE_FIND_ROOT_PATH_MODE_LIBRARY=ONLY -DCMAKE_BUILD_TYPE=Release -DCMAKE_{C,CXX}_FLAGS_RELEASE=-O2 \
     -DCMAKE_EXE_LINKER_FLAGS=-s -DBROKERSCOPE_PORTABLE="$tools" -DBROKERSCOPE_GATHER=ON \

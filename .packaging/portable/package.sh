@@ -9,13 +9,16 @@ version=$(sed -n 's/^project(brokerscope VERSION \([0-9.]*\).*/\1/p' CMakeLists.
 mkdir -p "$out"
 # shellcheck source=.packaging/bundles.sh
 source .packaging/bundles.sh
+# shellcheck source=.packaging/portable/targets.sh
+source .packaging/portable/targets.sh
 
-# write_npm_package PREFIX CPU
+# write_npm_package PREFIX CPU OS
 write_npm_package() {
     cp -r sim/live/fixtures/node "$work"
     cp -r "$1" "$work/node/native"
     cp LICENSE "$work/node"
-    (cd "$work/node" && npm pkg set "version=$version" "cpu[0]=$2" && npm pack --silent >/dev/null)
+    (cd "$work/node" && npm pkg set "version=$version" "cpu[0]=$2" "os[0]=$3" \
+        "bin.brokerscope=$(echo native/bin/*)" && npm pack --silent >/dev/null)
     mv "$work"/node/*.tgz "$out/${1##*/}.npm.tgz"
     rm -r "$work/node"
 }
@@ -49,17 +52,27 @@ PYTHON
 
 declare -A node_names=([x86_64]=x64 [aarch64]=arm64) oci_names=([x86_64]=amd64 [aarch64]=arm64)
 for target in "$@"; do
-    machine=${target#linux-} name=brokerscope-$version-$target
+    choose_target "$target"
+    name=brokerscope-$version-$target
     .packaging/portable/build.sh "$target"
     cmake --install "build/$target" --component command --prefix "$work/$name" >/dev/null
     tail --lines=+1 LICENSE build/tools/portable-sources/{*/debian/copyright,openssl/LICENSE.txt} \
-        build/tools/zig/lib/*/site-packages/ziglang/{LICENSE,lib/libc/musl/COPYRIGHT,lib/libcxx/LICENSE.TXT} \
+        build/tools/zig/lib/*/site-packages/ziglang/{LICENSE,lib/libc/{musl/COPYRIGHT,mingw/COPYING},lib/libcxx/LICENSE.TXT} \
         /usr/share/doc/{nlohmann-json3-dev,libboost-dev,libcli11-dev}/copyright >"$work/$name/licenses.txt"
-    tar -czf "$out/$name.tar.gz" -C "$work" --owner=0 --group=0 "$name"
-    write_wheel "$work/$name" "manylinux2014_$machine.manylinux_2_17_$machine.musllinux_1_1_$machine"
-    write_npm_package "$work/$name" "${node_names[$machine]}"
-    write_image "$work/$name" "${oci_names[$machine]}"
-    add_to_jar "$work/$name" "$machine"
+    if [ "$system" = Windows ]; then
+        jar --create --no-manifest --file "$out/$name.zip" -C "$work" "$name"
+    else
+        tar -czf "$out/$name.tar.gz" -C "$work" --owner=0 --group=0 "$name"
+    fi
+    case $system in
+        Linux) os=linux tag=manylinux2014_$machine.manylinux_2_17_$machine.musllinux_1_1_$machine ;;
+        Darwin) os=darwin tag=macosx_13_0_arm64 ;;
+        Windows) os=win32 tag=win_amd64 ;;
+    esac
+    write_wheel "$work/$name" "$tag"
+    write_npm_package "$work/$name" "${node_names[$machine]}" "$os"
+    [ "$system" != Linux ] || write_image "$work/$name" "${oci_names[$machine]}"
+    add_to_jar "$work/$name" "$target"
 done
 write_jar
 echo "The packages are in build/portable. docs/install.md shows how to install them."

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <sstream>
 #include <utility>
@@ -93,9 +94,9 @@ public:
         if (name_.kind != Node::Kind::scalar || name_.scalar.empty())
             return fail("include: expected a file name, or a list of them");
         const std::string& scenario = includes_.sources_.front();
-        const std::string folder = scenario.substr(0, scenario.rfind('/') + 1);
+
         const std::string path =
-            name_.scalar.starts_with('/') ? name_.scalar : folder + name_.scalar;
+            (std::filesystem::path(scenario).parent_path() / name_.scalar).generic_string();
         auto file = includes_.snapshot_.empty()
                         ? files::read_config_file(path)
                         : files::parse_config_file(path, includes_.snapshot_);

@@ -3,8 +3,7 @@ brokerscope_library(sim/session
     SOURCES action_time.cpp confirmed.cpp journal.cpp library.cpp recording.cpp replay.cpp run_harm.cpp served_run.cpp
             session.cpp stored_ending.cpp stored_ledger.cpp stored_run.cpp version.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/checkout.cpp
-    DEPENDS sim/judge/guarantee
-            sim/run sim/tell/report sim/judge/view sim/judge/trace sim/world/fault
-            sim/world/database sim/scenario core/record
+    DEPENDS sim/judge/guarantee sim/run sim/tell/report sim/judge/view sim/judge/trace sim/world/fault
+            sim/world/database sim/scenario core/record sim/platform
     LIBRARIES fmt::fmt)
 target_compile_definitions(sim_session PRIVATE BROKERSCOPE_VERSION="${PROJECT_VERSION}")

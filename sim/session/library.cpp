@@ -1,5 +1,6 @@
 #include "sim/session/library.h"
 
+#include "sim/platform/system.h"
 #include "sim/session/checkout.h"
 
 #include <fmt/format.h>
@@ -31,7 +32,7 @@ std::string checkout_library() { return std::string(checkout_folder()) + "/scena
 std::string installed_folder() {
     const std::string program = program_folder();
     if (program.empty()) return {};
-    return (fs::path(program).parent_path() / "share/brokerscope/scenarios").string();
+    return (fs::path(program).parent_path() / "share/brokerscope/scenarios").generic_string();
 }
 
 }  // namespace
@@ -43,15 +44,15 @@ std::vector<LibraryEntry> list_library(const std::string& folder) {
         if (!group.is_directory(error)) continue;
         for (const auto& file : fs::directory_iterator(group.path(), error))
             if (file.path().extension() == ".yaml")
-                entries.push_back({file.path().stem().string(), file.path().string()});
+                entries.push_back(
+                    {file.path().stem().generic_string(), file.path().generic_string()});
     }
     std::ranges::sort(entries, {}, &LibraryEntry::path);
     return entries;
 }
 
 std::string program_folder() {
-    std::error_code error;
-    return fs::read_symlink("/proc/self/exe", error).parent_path().string();
+    return fs::path(platform::executable_path()).parent_path().generic_string();
 }
 
 std::string library_folder() {

@@ -1,6 +1,5 @@
 add_subdirectory(base)
 add_subdirectory(log)
-add_subdirectory(posix)
 add_subdirectory(record)
 add_subdirectory(replica)
 add_subdirectory(raft)

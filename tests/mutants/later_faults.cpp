@@ -1,6 +1,6 @@
 #include "tests/mutants/later_faults.h"
 
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "tests/mutants/stories.h"

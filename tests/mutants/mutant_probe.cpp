@@ -17,7 +17,7 @@
 //   mutant_probe --replay FILE                   runs only the seeds in such a table
 
 #include "core/base/mutant.h"
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "tests/mutants/later_faults.h"

@@ -6,7 +6,7 @@
 file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/core/*.cpp ${PROJECT_SOURCE_DIR}/sim/*.cpp)
 foreach(unused
-        "core/posix/"
+        "sim/platform/(allocator|control|crew|process|socket|worker|.*_(browser|macos|windows))"
         "core/base/crc32c_"
         "sim/scenario/units/"
         "sim/(app|compat|experiment|live|teach|tell|judge/view|session/inspect)/"

@@ -180,7 +180,7 @@ const std::vector<Ban>& bans() {
 
 /// Rooms that talk to people and machines, not to the simulated world.
 bool may_see_the_real_world(const std::string& room) {
-    return room == "core/posix" || room == "sim/live/serve" || room == "sim/app/cli" ||
+    return room == "sim/platform" || room == "sim/live/serve" || room == "sim/app/cli" ||
            room == "sim/experiment/sweep" || room == "sim/live/crash_test" ||
            room == "sim/live/snapshot" || room.starts_with("gui");
 }
@@ -230,7 +230,10 @@ TEST(Tidy, nothing_nondeterministic_is_named_in_core_and_sim) {
 TEST(Tidy, users_files_have_one_reader_and_one_writer) {
     // These open /proc, temporary files, or files that the same process has just written.
     const std::vector<std::string> exempt = {
-        "sim/scenario/input/", "sim/live/", "sim/session/journal.cpp",
+        "sim/scenario/input/",
+        "sim/live/",
+        "sim/platform/",
+        "sim/session/journal.cpp",
         "sim/app/cli/serve_command.cpp",
         "sim/judge/trace/trace_file.cpp"};  // only the first bytes, to recognize a trace
     for (const SourceFile& file : product()) {
@@ -241,6 +244,17 @@ TEST(Tidy, users_files_have_one_reader_and_one_writer) {
             EXPECT_FALSE(line.contains("ifstream") || line.contains("ofstream") ||
                          line.contains("fopen("))
                 << file.path << ": use read_input_file or WholeFile: " << line;
+    }
+}
+
+TEST(Tidy, only_the_platform_layer_knows_the_system) {
+    static const std::regex system(
+        R"(#include <(sys/|linux/|boost/asio/(local|posix)|(unistd|fcntl|poll|spawn|signal|windows)\.h|csignal)|#(el)?if.*\b(_WIN|__[A-Za-z0-9_]+__))");
+    for (const SourceFile& file : product()) {
+        if (file.path.starts_with("sim/platform/") || file.path.starts_with("gui/")) continue;
+        for (const std::string& line : file.lines)
+            EXPECT_FALSE(line.starts_with('#') && std::regex_search(line, system))
+                << file.path << ": " << line;
     }
 }
 

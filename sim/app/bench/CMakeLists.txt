@@ -1,7 +1,7 @@
 brokerscope_library(sim/app/bench
-    SOURCES growth.cpp log_bench.cpp phold.cpp synthetic_run.cpp trace_bench.cpp
-    DEPENDS sim/world/kernel sim/judge/view sim/judge/trace core/trace core/env core/record core/log core/posix
-            core/base
+    SOURCES growth.cpp log_bench.cpp phold.cpp real_storage.cpp synthetic_run.cpp trace_bench.cpp
+    DEPENDS sim/world/kernel sim/judge/view sim/judge/trace core/trace core/env core/record core/log
+            core/base sim/platform
     LIBRARIES fmt::fmt)
 
 # `bench log` compares with it; without it that row is missing.

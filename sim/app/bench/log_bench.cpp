@@ -1,9 +1,9 @@
 #include "sim/app/bench/log_bench.h"
 
 #include "core/log/log.h"
-#include "core/posix/posix_storage.h"
 #include "core/record/builder.h"
 #include "sim/app/bench/disk_process.h"
+#include "sim/app/bench/real_storage.h"
 
 #ifdef BROKERSCOPE_LEVELDB
 #include <leveldb/db.h>
@@ -92,7 +92,7 @@ void add_time(std::int64_t& sum, const WorkClock& clock, Work&& work) {
 
 LogBenchResult bench_log(const std::string& directory, const WorkClock& clock) {
     constexpr std::size_t record_bytes = 100;
-    core::PosixStorage storage(directory);
+    RealStorage storage(directory);
     const core::Bytes batch = make_batch(record_bytes, batch_bytes / (record_bytes + 8));
     core::Bytes stamped = batch;  // as a leader sends it
     const auto size = static_cast<std::int64_t>(batch.size());
@@ -125,7 +125,7 @@ LogBenchResult bench_log(const std::string& directory, const WorkClock& clock) {
 WriterBenchResult bench_writers(const std::string& directory, std::size_t record_bytes,
                                 const WorkClock& clock) {
     constexpr std::size_t records = 100;
-    core::PosixStorage storage(directory);
+    RealStorage storage(directory);
     const core::Bytes batch = make_batch(record_bytes, records);
     WriterBenchResult result{.records = std::int64_t{slices} * slice_batches * records};
     {

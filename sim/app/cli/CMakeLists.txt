@@ -12,18 +12,10 @@ brokerscope_library(sim/app/cli
             sim/tell/report sim/experiment/explain sim/app/bench sim/tell/export sim/tell/scene
             sim/tell/stage sim/session sim/live/serve sim/experiment/sweep sim/experiment/fault_search
             sim/scenario sim/judge/trace core/base sim/live/security sim/live/snapshot sim/scenario/units
-            sim/scenario/config_files
+            sim/scenario/config_files sim/platform
     LIBRARIES fmt::fmt)
 add_executable(brokerscope main.cpp)
-target_link_libraries(brokerscope PRIVATE sim_app_cli brokerscope_flags)
-
-# Without it, or under the sanitizers, which have their own, the program is only slower.
-find_library(MIMALLOC_LIBRARY mimalloc)
-if(MIMALLOC_LIBRARY AND NOT BROKERSCOPE_SANITIZE)
-    target_sources(brokerscope PRIVATE large_pages.cpp)
-    target_compile_definitions(brokerscope PRIVATE BROKERSCOPE_MIMALLOC)
-    target_link_libraries(brokerscope PRIVATE ${MIMALLOC_LIBRARY})
-endif()
+target_link_libraries(brokerscope PRIVATE sim_app_cli platform_executable brokerscope_flags)
 
 # libc++ 19 has std::jthread only with this.
 if(BROKERSCOPE_PORTABLE)

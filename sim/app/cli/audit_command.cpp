@@ -6,14 +6,13 @@
 #include "sim/app/cli/command.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/experiment/audit/scan.h"
-#include "sim/experiment/sweep/crew.h"
 #include "sim/live/snapshot/snapshot.h"
+#include "sim/platform/crew.h"
+#include "sim/platform/system.h"
 #include "sim/scenario/config_files/text.h"
 #include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>
-
-#include <sys/resource.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -41,14 +40,7 @@ struct AuditFlags {
 
 /// Of this process and the workers that have exited. Unlike real time, it does not depend on load.
 std::int64_t cpu_seconds_used() {
-    std::int64_t microseconds = 0;
-    for (const int who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
-        rusage usage{};
-        ::getrusage(who, &usage);
-        for (const timeval& time : {usage.ru_utime, usage.ru_stime})
-            microseconds += (time.tv_sec * 1'000'000) + time.tv_usec;
-    }
-    return microseconds / 1'000'000;
+    return (platform::cpu_ns() + platform::workers_cpu_ns()) / 1'000'000'000;
 }
 
 std::expected<audit::ScanPlan, std::string> plan_audit(const AuditFlags& flags,
@@ -102,7 +94,7 @@ bool save_findings(audit::Scan& scan, const std::string& folder) {
             const std::string path =
                 (std::filesystem::path(folder) /
                  ((scan.audits.size() > 1 ? prefix : "") + finding.name() + ".yaml"))
-                    .string();
+                    .generic_string();
             if (finding.scenario_text.empty() || keeps_existing_file(path)) continue;
             if (write_output_file(path, finding.scenario_text))
                 finding.scenario_path = path;

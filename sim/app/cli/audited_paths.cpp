@@ -5,7 +5,6 @@
 #include "sim/scenario/config_files/text.h"
 #include "sim/scenario/input/input_file.h"
 
-#include <fnmatch.h>
 #include <filesystem>
 #include <ranges>
 #include <set>
@@ -17,6 +16,43 @@ namespace {
 
 using Segments = std::span<const std::string_view>;
 
+/// The length of the first item of `pattern`, which is no `*`, if `c` matches that item; or else 0.
+std::size_t match_one(std::string_view pattern, char c) {
+    if (pattern.empty()) return 0;
+    if (pattern[0] == '\\' && pattern.size() > 1) return pattern[1] == c ? 2 : 0;
+    const bool is_negated = pattern.starts_with("[!") || pattern.starts_with("[^");
+    const std::size_t first = is_negated ? 2 : 1, end = pattern.find(']', first + 1);
+    if (pattern[0] != '[' || end == pattern.npos)
+        return pattern[0] == '?' || pattern[0] == c ? 1 : 0;
+    bool is_listed = false;
+    for (std::size_t i = first; i < end; ++i) {
+        const char low = pattern[i];
+        if (i + 2 < end && pattern[i + 1] == '-') i += 2;
+        is_listed |= low <= c && c <= pattern[i];
+    }
+    return is_listed != is_negated ? end + 1 : 0;
+}
+
+/// Like fnmatch(3), which Windows lacks.
+bool matches_name(std::string_view pattern, std::string_view name) {
+    std::string_view after_star, unstarred;
+    while (!name.empty()) {
+        if (pattern.starts_with('*')) {
+            after_star = pattern = pattern.substr(1);
+            unstarred = name;
+        } else if (const std::size_t length = match_one(pattern, name[0])) {
+            pattern.remove_prefix(length);
+            name.remove_prefix(1);
+        } else if (unstarred.empty()) {
+            return false;
+        } else {
+            pattern = after_star;
+            name = unstarred = unstarred.substr(1);
+        }
+    }
+    return pattern.find_first_not_of('*') == pattern.npos;
+}
+
 /// `**` stands for any number of folders.
 bool matches_glob(Segments pattern, Segments path) {
     std::vector<bool> matched(path.size() + 1);  // by the length of a beginning of `path`
@@ -26,10 +62,8 @@ bool matches_glob(Segments pattern, Segments path) {
         const bool may_be_empty = part == "**" && &part != &pattern.back();
         next[0] = may_be_empty && matched[0];
         for (std::size_t i = 0; i < path.size(); ++i)
-            next[i + 1] = part == "**"
-                              ? matched[i] || next[i] || (may_be_empty && matched[i + 1])
-                              : matched[i] && ::fnmatch(std::string(part).c_str(),
-                                                        std::string(path[i]).c_str(), 0) == 0;
+            next[i + 1] = part == "**" ? matched[i] || next[i] || (may_be_empty && matched[i + 1])
+                                       : matched[i] && matches_name(part, path[i]);
         matched = std::move(next);
     }
     return matched.back();
@@ -85,7 +119,8 @@ std::optional<std::string> AuditedPaths::open(const std::string& path) const {
     return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
 }
 
-std::expected<void, std::string> AuditedPaths::add(const std::string& path) {
+std::expected<void, std::string> AuditedPaths::add(const std::string& given) {
+    const std::string path = std::filesystem::path(given).generic_string();
     std::error_code error;
     const bool is_folder = std::filesystem::is_directory(path, error);
     std::string folder = is_folder
@@ -122,7 +157,7 @@ std::expected<void, std::string> AuditedPaths::add_folder(const std::string& fol
     std::error_code error, ignored_error;
     std::set<std::string> names;
     for (const auto& entry : std::filesystem::directory_iterator(folder + relative + ".", error))
-        names.insert(relative + entry.path().filename().string() +
+        names.insert(relative + entry.path().filename().generic_string() +
                      (is_directory(entry.symlink_status(ignored_error)) ? "/" : ""));
     if (error)
         return std::unexpected(folder + relative + ": " + error.message() + "; --exclude skips it");

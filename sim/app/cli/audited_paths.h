@@ -14,7 +14,7 @@ public:
     std::vector<config_files::Source> sources;
 
     /// A file, a folder, or `-`. An error names the path.
-    std::expected<void, std::string> add(const std::string& path);
+    std::expected<void, std::string> add(const std::string& given);
     bool has_folder() const { return has_folder_; }
     /// The folder that all the paths are in, with its final slash.
     std::string root() const { return root_.value_or(""); }

@@ -6,7 +6,9 @@
 #include "sim/app/bench/phold.h"
 #include "sim/app/bench/view_bench.h"
 #include "sim/app/cli/command.h"
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
+#include "sim/platform/files.h"
+#include "sim/platform/system.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
@@ -15,10 +17,6 @@
 
 #include <fmt/format.h>
 
-#include <stdlib.h>
-#include <sys/resource.h>
-#include <time.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <memory>
@@ -26,13 +24,6 @@
 namespace brokerscope::sim::cli {
 
 namespace {
-
-/// Processor time of this process: other programs on the machine do not count.
-std::int64_t clock_ns() {
-    timespec now{};
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-    return std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
-}
 
 constexpr std::string_view batched_scenario = R"(
 scenario: bench-batched
@@ -131,7 +122,7 @@ void bench_kernel(const AddRow& row) {
             const PholdOptions options{.pending = pending, .events = 2'000'000};
             const auto speed = [&](PholdSet set) {
                 return static_cast<std::int64_t>(
-                    run_phold(set, options, clock_ns).events_per_second());
+                    run_phold(set, options, platform::cpu_ns).events_per_second());
             };
             kernel.push_back(speed(PholdSet::kernel));
             radix.push_back(speed(PholdSet::radix_heap));
@@ -154,18 +145,18 @@ void bench_batched(const AddRow& row) {
     std::vector<std::int64_t> speeds;
     std::vector<std::int64_t> audits;  // thousandths of the run
     for (int round = 0; round < 3; ++round) {
-        const std::int64_t began = clock_ns();
+        const std::int64_t began = platform::cpu_ns();
         Run run(scenario);
         run.finish([] { return !was_interrupted(); });
-        const std::int64_t ns = clock_ns() - began;
+        const std::int64_t ns = platform::cpu_ns() - began;
         const Report report = run.report();
         ASSERT(was_interrupted() || report.verdict == RunVerdict::as_expected,
                "the benchmark's own scenario does not hold");
         speeds.push_back(report.counts.polled * 1'000'000 / (ns / 1000));
         // A second time, alone: the run's own end did it once.
-        const std::int64_t audit_began = clock_ns();
+        const std::int64_t audit_began = platform::cpu_ns();
         (void)audit_disks(run.world(), scenario, run.invariants());
-        audits.push_back((clock_ns() - audit_began) * 1000 / ns);
+        audits.push_back((platform::cpu_ns() - audit_began) * 1000 / ns);
     }
     row("cluster, batched, records",
         fmt::format("{:.0f} k/s", static_cast<double>(median(speeds)) / 1000), "at least 600 k/s");
@@ -177,10 +168,10 @@ void bench_group(const AddRow& row) {
     const scenario::Scenario scenario = load_bench(group_scenario);
     std::vector<std::int64_t> times;
     for (int round = 0; round < 3; ++round) {
-        const std::int64_t began = clock_ns();
+        const std::int64_t began = platform::cpu_ns();
         Run run(scenario);
         run.finish([] { return !was_interrupted(); });
-        times.push_back(clock_ns() - began);
+        times.push_back(platform::cpu_ns() - began);
         ASSERT(was_interrupted() || run.report().verdict == RunVerdict::as_expected,
                "the benchmark's own scenario does not hold");
     }
@@ -192,16 +183,15 @@ void bench_group(const AddRow& row) {
 /// peak. In a process of its own, which has no memory of other benchmarks.
 void bench_plain(const AddRow& row) {
     const auto work = [](std::uint64_t) {
-        const std::int64_t began = clock_ns();
+        const std::int64_t began = platform::cpu_ns();
         Run run(load_bench(plain_scenario));
         run.finish();
         const Report report = run.report();
         const std::string text = to_text(report, "en", false, false);
         ASSERT(report.verdict == RunVerdict::as_expected && !text.empty(),
                "the benchmark's own scenario does not hold");
-        rusage used{};
-        getrusage(RUSAGE_SELF, &used);
-        return fmt::format("{} {}", clock_ns() - began, used.ru_maxrss);
+
+        return fmt::format("{} {}", platform::cpu_ns() - began, platform::peak_memory() / 1024);
     };
     std::vector<std::int64_t> times, peaks;
     do_apart(3, 1, work, [&](const PieceDone* done) {
@@ -224,10 +214,10 @@ void bench_unbatched(const AddRow& row) {
     std::vector<std::int64_t> factors;
     for (int round = 0; round < 5; ++round) {
         const core::Duration time = core::seconds(61);
-        const std::int64_t began = clock_ns();
+        const std::int64_t began = platform::cpu_ns();
         Run run(scenario);
         run.run_until(core::Instant{0} + time);
-        factors.push_back((time + core::seconds(10)).ns / (clock_ns() - began));
+        factors.push_back((time + core::seconds(10)).ns / (platform::cpu_ns() - began));
     }
     row("cluster, unbatched, virtual / real", fmt::format("{} x", median(factors)),
         "at least 100 x");
@@ -250,9 +240,9 @@ SideBySide run_side_by_side(const scenario::Scenario& scenario, core::Duration t
         .recorded = std::make_unique<Run>(scenario, RunOptions{.run_checks = false}),
         .checked = std::make_unique<Run>(scenario)};
     const auto run_slice = [](Run& run, core::Instant until) {
-        const std::int64_t began = clock_ns();
+        const std::int64_t began = platform::cpu_ns();
         run.run_until(until);
-        return clock_ns() - began;
+        return platform::cpu_ns() - began;
     };
     for (std::int64_t slice = 1; slice <= slices; ++slice) {
         const core::Instant until{time.ns * slice / slices};
@@ -300,10 +290,10 @@ void bench_view(const AddRow& row) {
     run.recorder().finish();
     std::vector<std::int64_t> speeds;
     for (int round = 0; round < 7; ++round) {
-        const std::int64_t began = clock_ns();
+        const std::int64_t began = platform::cpu_ns();
         const std::uint64_t events = bench_fold(run.recorder().store());
         speeds.push_back(static_cast<std::int64_t>(events) * 1'000'000 /
-                         std::max<std::int64_t>((clock_ns() - began) / 1000, 1));
+                         std::max<std::int64_t>((platform::cpu_ns() - began) / 1000, 1));
     }
     row("cluster view, events applied", millions(static_cast<std::uint64_t>(median(speeds))),
         "at least 5 M/s");
@@ -315,12 +305,12 @@ struct GrowthCost final : trace::EventSink {
         const scenario::Scenario scenario = load_bench(growth_scenario(size));
         for (int round = 0; round < 3 && !was_interrupted(); ++round) {
             messages = 0;
-            const std::int64_t began = clock_ns();
+            const std::int64_t began = platform::cpu_ns();
             Run run(scenario, {.store_trace = false, .listener = this});
             run.finish();
             const Report report = run.report();
             ASSERT(report.verdict == RunVerdict::as_expected);
-            ms = std::min(ms, static_cast<double>(clock_ns() - began) / 1e6);
+            ms = std::min(ms, static_cast<double>(platform::cpu_ns() - began) / 1e6);
             events = report.events;
         }
     }
@@ -345,7 +335,7 @@ void bench_growth(const AddRow& row) {
 }
 
 void bench_library(const AddRow& row) {
-    const std::int64_t began = clock_ns();
+    const std::int64_t began = platform::cpu_ns();
     int runs = 0;
     for (const LibraryEntry& entry : list_library(library_folder())) {
         const auto story = scenario::load_file(entry.path);
@@ -362,10 +352,11 @@ void bench_library(const AddRow& row) {
         }
     }
     row(fmt::format("scenario library, {} runs", runs),
-        fmt::format("{:.2f} s", static_cast<double>(clock_ns() - began) / 1e9), "under 2 s");
+        fmt::format("{:.2f} s", static_cast<double>(platform::cpu_ns() - began) / 1e9),
+        "under 2 s");
 }
 
-std::int64_t thread_clock_ns() {
+std::int64_t thread_platform::cpu_ns() {
     timespec now{};
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
     return std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
@@ -373,15 +364,16 @@ std::int64_t thread_clock_ns() {
 
 /// Makes real files, in the folder for what is temporary.
 void bench_real_log(const AddRow& row) {
-    std::string folder = (std::filesystem::temp_directory_path() / "brokerscope-XXXXXX").string();
-    if (mkdtemp(folder.data()) == nullptr) {
-        report_problem("cannot create the temporary directory " + folder);
+    const std::string folder =
+        platform::create_unique_folder(platform::temporary_folder() + "/brokerscope-");
+    if (folder.empty()) {
+        report_problem("cannot create a directory in " + platform::temporary_folder());
         return;
     }
     std::vector<std::int64_t> follower, leader, tail;  // thousandths of the plain system call
     const auto share = [](std::int64_t plain, std::int64_t ours) { return plain * 1000 / ours; };
     for (int round = 0; round < 7 && (round == 0 || !was_interrupted()); ++round) {
-        const LogBenchResult times = bench_log(folder, thread_clock_ns);
+        const LogBenchResult times = bench_log(folder, thread_platform::cpu_ns);
         follower.push_back(share(times.raw_write_ns, times.follower_ns));
         leader.push_back(share(times.raw_write_ns, times.leader_ns));
         tail.push_back(share(times.raw_read_ns, times.tail_read_ns));
@@ -396,7 +388,7 @@ void bench_real_log(const AddRow& row) {
     for (const std::size_t bytes : {std::size_t{100}, std::size_t{1024}}) {
         std::vector<std::int64_t> log, leveldb;
         for (int round = 0; round < 3 && (round == 0 || !was_interrupted()); ++round) {
-            const WriterBenchResult times = bench_writers(folder, bytes, thread_clock_ns);
+            const WriterBenchResult times = bench_writers(folder, bytes, thread_platform::cpu_ns);
             log.push_back(times.records * 1'000'000 / (times.log_ns / 1000));
             if (times.leveldb_ns)
                 leveldb.push_back(times.records * 1'000'000 / (*times.leveldb_ns / 1000));

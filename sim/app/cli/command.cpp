@@ -1,6 +1,7 @@
 #include "sim/app/cli/command.h"
 
 #include "core/base/printable.h"
+#include "sim/platform/system.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/limits.h"
@@ -9,8 +10,6 @@
 #include "sim/session/version.h"
 
 #include <fmt/format.h>
-
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -143,7 +142,7 @@ std::optional<scenario::Scenario> load(const ScenarioChoice& choice) {
 
 bool has_room(const LoadedScenario& loaded) {
     const std::int64_t needed = scenario::memory_needed(loaded.scenario);
-    const std::int64_t there = std::int64_t{::sysconf(_SC_PHYS_PAGES)} * ::sysconf(_SC_PAGESIZE);
+    const std::int64_t there = platform::physical_memory();
     if (there <= 0 || needed <= there) return true;
     const auto in_gib = [](std::int64_t bytes) { return static_cast<double>(bytes) / (1 << 30); };
     complain(
@@ -167,7 +166,7 @@ TraceHeader trace_header(const LoadedScenario& scenario, const ScenarioChoice& c
 Progress::Progress(const Common& common, std::string what)
     : what_(std::move(what)),
       quiet_(common.quiet),
-      terminal_(isatty(STDERR_FILENO) == 1),
+      terminal_(platform::is_terminal(stderr)),
       began_ms_(milliseconds_now()) {
     what_ = core::printable(what_);
 }

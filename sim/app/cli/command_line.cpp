@@ -3,11 +3,11 @@
 #include "sim/app/cli/command.h"
 #include "sim/app/cli/early_exit.h"
 #include "sim/app/cli/output_files.h"
+#include "sim/live/crash_test/trial_worker.h"
+#include "sim/platform/system.h"
 #include "sim/session/version.h"
 
 #include <fmt/format.h>
-
-#include <unistd.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -87,8 +87,10 @@ int report_parse_result(const CLI::App& app, const CLI::ParseError& result) {
 }  // namespace
 
 int run_command_line(int argc, char** argv) {
+    platform::prepare_process();
     watch_for_interruption();
     watch_for_lack_of_memory();
+    if (argc == 2) platform::Worker::run_if_asked(crash_test::run_trial_worker, argv[1]);
     // `help run` means `run --help`.
     std::string help_flag = "--help";
     if (argc > 1 && std::string_view(argv[1]) == "help") {
@@ -110,7 +112,7 @@ int run_command_line(int argc, char** argv) {
     app.add_flag("-v,--verbose", common.verbose, "Print more detail");
     app.add_option("--lang", common.language, "Set the output language: en or zh")
         ->check(CLI::IsMember({"en", "zh"}));
-    common.colour = isatty(STDOUT_FILENO) == 1 && std::getenv("NO_COLOR") == nullptr;
+    common.colour = platform::is_terminal(stdout) && std::getenv("NO_COLOR") == nullptr;
 
     int exit = exit_ok;
     for (const auto add :

@@ -57,7 +57,8 @@ std::string repeat_command(std::vector<std::string> words, const CrashTestFlags&
     std::error_code ignored;
     return fmt::format(
         "{}{}",
-        needs_folder ? "cd " + core::shell_word(fs::current_path(ignored).string()) + " && " : "",
+        needs_folder ? "cd " + core::shell_word(fs::current_path(ignored).generic_string()) + " && "
+                     : "",
         fmt::join(words, " "));
 }
 

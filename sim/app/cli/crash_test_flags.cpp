@@ -29,11 +29,11 @@ std::string rebased(std::string_view key, const std::string& value, const fs::pa
     std::error_code ignored;
     if (const std::size_t equals = value.find('=');
         (key == "input" || key == "records") && equals != std::string::npos)
-        return value.substr(0, equals + 1) + (folder / value.substr(equals + 1)).string();
+        return value.substr(0, equals + 1) + (folder / value.substr(equals + 1)).generic_string();
     const bool is_path = key == "cwd" || key == "template" || key == "out" || key == "junit" ||
                          key == "only" || key == "tls" || key == "users" ||
                          (key == "scenario" && fs::exists(folder / value, ignored));
-    return is_path && !value.starts_with("{folder}") ? (folder / value).string() : value;
+    return is_path && !value.starts_with("{folder}") ? (folder / value).generic_string() : value;
 }
 
 using Values = std::vector<std::pair<std::string, scenario::Place>>;

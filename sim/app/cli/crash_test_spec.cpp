@@ -1,10 +1,10 @@
 // Checks the options of `crash-test`, and reads the files that they name. See crash_test_flags.h.
 
 #include "sim/app/cli/crash_test_flags.h"
-#include "sim/experiment/sweep/crew.h"
 #include "sim/live/crash_test/placeholders.h"
 #include "sim/live/crash_test/relay.h"
 #include "sim/live/serve/control_records.h"
+#include "sim/platform/files.h"
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/input/input_file.h"
@@ -13,7 +13,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <unistd.h>
 #include <algorithm>
 #include <array>
 #include <filesystem>
@@ -31,18 +30,11 @@ using Texts = CrashTestFlags::Texts;
 /// Every trial holds the input on three replicas and in its recording.
 constexpr std::size_t input_bytes_max = 16 << 20;
 
-bool is_in_path(const std::string& name) {
-    const char* path = std::getenv("PATH");
-    std::istringstream folders(path != nullptr ? path : "");
-    for (std::string folder; std::getline(folders, folder, ':');)
-        if (::access((fs::path(folder) / name).c_str(), X_OK) == 0) return true;
-    return false;
-}
-
 /// For a program that starts in another folder.
 std::vector<std::string> command_of(std::vector<std::string> words) {
     // A folder named `node` or `go` does not hide that command.
-    const bool is_command = !words.front().contains('/') && is_in_path(words.front());
+    const bool is_command =
+        !fs::path(words.front()).has_parent_path() && platform::is_in_path(words.front());
     std::transform(words.begin() + (is_command ? 1 : 0), words.end(),
                    words.begin() + (is_command ? 1 : 0), absolute_if_file);
     return words;
@@ -128,7 +120,7 @@ bool add_files(const CrashTestFlags& flags, Spec& spec) {
     for (const std::string& path : flags.templates) {
         const auto bytes = read_small_file(path);
         if (!bytes) return flags.reject("--template", path, bytes.error());
-        if (!spec.templates.emplace(fs::path(path).filename(), *bytes).second)
+        if (!spec.templates.emplace(fs::path(path).filename().generic_string(), *bytes).second)
             return flags.reject("--template", path, "another template has the same file name");
     }
     return true;
@@ -172,16 +164,17 @@ bool add_programs(const CrashTestFlags& flags, Spec& spec) {
                             "the program is also named after --; give only one");
     std::error_code error;
     spec.project =
-        fs::weakly_canonical(fs::absolute(fs::path(flags.file).parent_path() / ".", error), error);
+        fs::weakly_canonical(fs::absolute(fs::path(flags.file).parent_path() / ".", error), error)
+            .generic_string();
     spec.cwd = flags.cwd;
     if (!flags.cwd.empty() && !flags.cwd.starts_with("{folder}"))
-        spec.cwd = fs::weakly_canonical(fs::absolute(flags.cwd, error), error);
+        spec.cwd = fs::weakly_canonical(fs::absolute(flags.cwd, error), error).generic_string();
     // The setup may create it.
     if (!flags.cwd.empty() && !flags.cwd.contains('{') && flags.hooks.setup.empty() &&
         !fs::is_directory(spec.cwd, error))
         return flags.reject("--cwd", flags.cwd, "there is no such folder");
     spec.needs_project = !flags.run.empty() || !flags.services.empty();
-    spec.typed_command = flags.run.empty() ? flags.program : crash_test::shell_command(flags.run);
+    spec.typed_command = flags.run.empty() ? flags.program : platform::shell_command(flags.run);
     spec.command =
         spec.needs_project || !flags.cwd.empty() ? spec.typed_command : command_of(flags.program);
     spec.hooks = flags.hooks;
@@ -280,8 +273,8 @@ bool choose_jobs(const CrashTestFlags& flags, const Spec& spec, std::optional<in
 /// one.
 std::string absolute_if_file(const std::string& word) {
     std::error_code error;
-    if (word.empty() || word.starts_with('/') || !fs::exists(word, error)) return word;
-    return fs::absolute(word.starts_with("./") ? word.substr(2) : word, error).string();
+    if (word.empty() || fs::path(word).is_absolute() || !fs::exists(word, error)) return word;
+    return fs::absolute(word.starts_with("./") ? word.substr(2) : word, error).generic_string();
 }
 
 std::optional<Spec> spec_of(const Common& common, const CrashTestFlags& flags) {
@@ -301,6 +294,7 @@ std::optional<Spec> spec_of(const Common& common, const CrashTestFlags& flags) {
         return std::nullopt;
     }
     spec.security = *std::move(security);
+    spec.client_certificates = flags.security.clients;
     // Alone, --patience also limits the silence before the first request.
     spec.start_patience = flags.start_timeout.empty() && !flags.patience.empty()
                               ? 2 * spec.patience
@@ -311,7 +305,7 @@ std::optional<Spec> spec_of(const Common& common, const CrashTestFlags& flags) {
 
 std::optional<crash_test::SearchOptions> search_options_of(const CrashTestFlags& flags,
                                                            const Spec& spec) {
-    crash_test::SearchOptions options{.cores = workers_of_this_machine(),
+    crash_test::SearchOptions options{.cores = platform::usable_cores(),
                                       .jobs = flags.jobs,
                                       .count = flags.count,
                                       .keeps_going = flags.keeps_going,
@@ -344,7 +338,7 @@ std::optional<crash_test::SearchOptions> search_options_of(const CrashTestFlags&
     }
     if (flags.out.empty()) return options;
     fs::create_directories(flags.out, error);
-    if (!error && ::access(flags.out.c_str(), W_OK) == 0) return options;
+    if (!error && platform::may_write(flags.out)) return options;
     report_problem(fmt::format("--out {}: cannot write to this folder: {}", flags.out,
                                error ? error.message() : "permission denied"));
     return std::nullopt;

@@ -42,7 +42,7 @@ bool is_free(const std::string& folder) {
 bool write_bytes(const std::filesystem::path& path, core::BytesView content) {
     std::error_code error;
     std::filesystem::create_directories(path.parent_path(), error);
-    return write_output_file(path.string(), core::as_text(content));
+    return write_output_file(path.generic_string(), core::as_text(content));
 }
 
 /// Half an image would look like a disk that lost files. Pre: `folder` was empty.

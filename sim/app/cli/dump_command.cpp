@@ -28,7 +28,7 @@ std::optional<std::vector<std::string>> files_under(const std::vector<std::strin
         std::vector<std::string> inside;
         fs::recursive_directory_iterator entry(path, error);
         for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error))
-            if (entry->is_regular_file(error)) inside.push_back(entry->path().string());
+            if (entry->is_regular_file(error)) inside.push_back(entry->path().generic_string());
         if (error || inside.empty()) {
             report_problem(fmt::format(
                 "{}: {}", path,
@@ -52,7 +52,7 @@ int dump_files(const Common& common, const std::vector<std::string>& paths) {
         if (!content) return exit_bad_input;
         if (many && !common.json) print(fmt::format("==> {} <==\n", core::printable(path)));
         const DumpOutcome outcome =
-            dump(path.substr(path.find_last_of('/') + 1), *content,
+            dump(std::filesystem::path(path).filename().generic_string(), *content,
                  common.json ? DumpFormat::json : DumpFormat::lines,
                  [&](std::string_view line) {
                      print((common.json ? std::string(line) : core::printable(line)) + "\n");

@@ -2,16 +2,14 @@
 
 #include "sim/app/cli/command.h"
 #include "sim/judge/trace/output_target.h"
+#include "sim/platform/files.h"
+#include "sim/platform/system.h"
 
 #include <fmt/format.h>
 #include <boost/system/system_error.hpp>
 
-#include <unistd.h>
-
 #include <array>
 #include <atomic>
-#include <climits>
-#include <csignal>
 #include <exception>
 #include <mutex>
 #include <new>
@@ -23,8 +21,9 @@ namespace {
 
 /// Fixed storage, because signal handlers read it.
 struct TemporaryFile {
-    std::atomic<pid_t> owner{0};  ///< 0: free. A forked worker must not remove its parent's files.
-    std::array<char, PATH_MAX> path{};
+    std::atomic<platform::ProcessId> owner{
+        0};  ///< 0: free. A forked worker must not remove its parent's files.
+    std::array<char, 4096> path{};
 };
 constinit std::array<TemporaryFile, 8> temporary_files;
 constinit std::mutex temporary_files_mutex;  // for changes; signal handlers only read
@@ -37,7 +36,7 @@ void add_temporary(const std::string& path) {
     for (TemporaryFile& file : temporary_files) {
         if (file.owner != 0 || path.size() >= file.path.size()) continue;
         file.path[path.copy(file.path.data(), path.size())] = '\0';
-        file.owner = ::getpid();
+        file.owner = platform::this_process();
         return;
     }
 }
@@ -53,29 +52,22 @@ void drop_temporary(const std::string& path) {
 
 void remove_temporary_files() {
     for (const TemporaryFile& file : temporary_files)
-        if (file.owner == ::getpid()) ::unlink(file.path.data());
+        if (file.owner == platform::this_process()) platform::remove_file(file.path.data());
 }
 
 /// Safe in a signal handler.
 [[noreturn]] void exit_with(int code, std::string_view message) {
     remove_temporary_files();
-    (void)!::write(STDERR_FILENO, message.data(), message.size());
-    ::_exit(code);
+    platform::exit_now(code, message);
 }
 
 [[noreturn]] void exit_as_interrupted() {
     exit_with(exit_interrupted, "brokerscope: interrupted\n");
 }
 
-void on_interruption(int) {
+void on_interruption() {
     interrupted = true;
     if (exits_on_interruption) exit_as_interrupted();
-}
-
-void on_fatal_signal(int signal) {
-    remove_temporary_files();
-    (void)std::signal(signal, SIG_DFL);
-    (void)std::raise(signal);
 }
 
 bool is_lack_of_resources(const std::error_code& code) {
@@ -139,16 +131,7 @@ void forget_interruption() { interrupted = false; }
 void watch_for_interruption() {
     output_hooks().add_temporary = add_temporary;
     output_hooks().drop_temporary = drop_temporary;
-    // Batch systems end a job with SIGTERM, and a closed terminal sends SIGHUP.
-    for (const int signal : {SIGINT, SIGTERM}) (void)std::signal(signal, on_interruption);
-    // A signal that the caller ignores (nohup) stays ignored.
-    const auto handle = [](int signal, void (*handler)(int)) {
-        if (std::signal(signal, SIG_IGN) != SIG_IGN) (void)std::signal(signal, handler);
-    };
-    handle(SIGHUP, on_interruption);
-    for (const int signal : {SIGABRT, SIGQUIT, SIGXCPU}) handle(signal, on_fatal_signal);
-    // These failures are reported by the write that causes them.
-    for (const int signal : {SIGPIPE, SIGXFSZ}) (void)std::signal(signal, SIG_IGN);
+    platform::watch_signals(on_interruption, remove_temporary_files);
 }
 
 void watch_for_lack_of_memory() {

@@ -6,12 +6,12 @@
 #include "sim/app/cli/trace_source.h"
 #include "sim/experiment/explain/explanation.h"
 #include "sim/experiment/rerun/trial.h"
+#include "sim/platform/system.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/session/recording.h"
 #include "sim/session/stored_run.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
@@ -117,7 +117,8 @@ int explain_run(const Common& common, const ExplainOptions& options) {
     TraceReader reader(recording.store());
     const scenario::Scenario whole = with_acts(recording.scenario());
     auto progress = std::make_unique<Progress>(common, options.choice.name);
-    const auto go_on = [&, owner = std::this_thread::get_id(), shows = isatty(STDERR_FILENO) == 1] {
+    const auto go_on = [&, owner = std::this_thread::get_id(),
+                        shows = platform::is_terminal(stderr)] {
         if (shows && std::this_thread::get_id() == owner)
             progress->show(0, "rerunning to find the cause");
         return !was_interrupted();

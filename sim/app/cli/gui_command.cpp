@@ -4,6 +4,8 @@
 #include "sim/app/cli/command.h"
 #include "sim/live/security/credentials.h"
 #include "sim/live/serve/page_server.h"
+#include "sim/platform/files.h"
+#include "sim/platform/system.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/stored_text.h"
@@ -11,9 +13,7 @@
 #include "sim/teach/lesson/publish/live_site.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
-#include <spawn.h>
 #include <algorithm>
 #include <cerrno>
 #include <cstdlib>
@@ -28,15 +28,6 @@ namespace {
 /// A browser keeps the course's progress for each port, so it should stay the same.
 constexpr std::uint16_t usual_web_port = 19090;
 
-void open_browser(std::string address) {
-    const char* chosen = std::getenv("BROWSER");
-    std::string program = chosen != nullptr ? chosen : "xdg-open";
-    const std::array<char*, 3> words{program.data(), address.data(), nullptr};
-    pid_t child = 0;
-    // If this fails, the user has the printed address.
-    (void)::posix_spawnp(&child, program.c_str(), nullptr, nullptr, words.data(), environ);
-}
-
 /// The fragment that opens a library scenario or a file. A file gets an address that no other page
 /// can guess.
 std::expected<std::string, std::string> fragment_for(const std::string& name,
@@ -49,7 +40,7 @@ std::expected<std::string, std::string> fragment_for(const std::string& name,
     for (const char c : security::random_bytes(16))
         address += fmt::format("{:02x}", static_cast<unsigned char>(c));
     address += '/';
-    for (const char c : name.substr(name.rfind('/') + 1))
+    for (const char c : name.substr(name.find_last_of("/\\") + 1))
         address += c == '.' || std::isalnum(static_cast<unsigned char>(c)) != 0 ? c : '-';
     // The browser cannot read what a scenario includes.
     files[address] = scenario::load(*bytes, name) ? scenario::text_to_store(*bytes, name) : *bytes;
@@ -87,7 +78,7 @@ int serve_web_app(const std::string& app, std::vector<std::string> arguments) {
         print(address +
               "\nBrokerscope runs in your browser at this address. Press Ctrl-C to stop.\n");
         (void)flush_output();
-        open_browser(address);
+        platform::open_browser(address);
     };
     if (site.errors.empty())
         if (const auto served =
@@ -102,7 +93,7 @@ int serve_web_app(const std::string& app, std::vector<std::string> arguments) {
 
 int become_window(const std::vector<std::string>& arguments) {
     const std::string program = program_folder() + "/brokerscope-gui";
-    if (access(program.c_str(), X_OK) != 0) {
+    if (!platform::identity_of(program)) {
         if (const std::string app = lesson::web_app_folder(); !app.empty())
             return serve_web_app(app, arguments);
         report_problem(
@@ -113,11 +104,7 @@ int become_window(const std::vector<std::string>& arguments) {
     }
     std::vector<std::string> words = {program};
     words.insert(words.end(), arguments.begin(), arguments.end());
-    std::vector<char*> raw;
-    raw.reserve(words.size() + 1);
-    for (std::string& word : words) raw.push_back(word.data());
-    raw.push_back(nullptr);
-    execv(program.c_str(), raw.data());
+    platform::become(words);
     report_problem(fmt::format("cannot start {}: {}", program, std::strerror(errno)));
     return exit_bad_input;
 }

@@ -129,13 +129,13 @@ int print_manual_folder(const Common& common) {
     for (const fs::path& folder : {installed, fs::path(checkout_folder()) / "docs"}) {
         if (std::error_code ignored; !fs::is_directory(folder, ignored)) continue;
         if (common.json)
-            print_document({{"folder", folder.string()}});
+            print_document({{"folder", folder.generic_string()}});
         else
-            print(folder.string() + "\n");
+            print(folder.generic_string() + "\n");
         return exit_ok;
     }
-    report_problem(
-        fmt::format("the manual is missing from {}. Reinstall Brokerscope.", installed.string()));
+    report_problem(fmt::format("the manual is missing from {}. Reinstall Brokerscope.",
+                               installed.generic_string()));
     return exit_bad_input;
 }
 

@@ -4,11 +4,10 @@
 #include "sim/app/cli/early_exit.h"
 #include "sim/judge/trace/output_target.h"
 #include "sim/judge/trace/whole_file.h"
+#include "sim/platform/files.h"
 #include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>
-
-#include <sys/stat.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -34,14 +33,8 @@ bool is_output_option(std::string_view command, std::string_view option) {
            option == "--ready-file" || option == "--control";
 }
 
-/// Device and inode: equal for every spelling of a path and for all links to a file.
-using FileIdentity = std::pair<dev_t, ino_t>;
-
-std::optional<FileIdentity> identity_of(const std::string& path) {
-    struct stat status{};
-    if (::stat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode)) return std::nullopt;
-    return FileIdentity{status.st_dev, status.st_ino};
-}
+using platform::FileIdentity;
+using platform::identity_of;
 
 struct NamedOutput {
     std::string option;

@@ -39,12 +39,14 @@ void ProgramFiles::add(const std::string& word) {
     constexpr std::size_t kept_bytes_max = std::size_t{64} << 20;
     std::error_code error;
     for (const std::filesystem::path& folder : folders_)
-        if (!word.starts_with('/')) protect_input(folder / word);
+        if (std::filesystem::path(word).is_relative())
+            protect_input((folder / word).generic_string());
     // /dev/stderr may lead to a regular file, but is another one in the program.
     if (!std::filesystem::is_regular_file(word, error) || !is_ordinary_file(word)) return;
     protect_input(word);
     // In a trial, a path that is still relative names a file of that trial.
-    if (!is_watching_ || !word.starts_with('/') || unchanged_.contains(word)) return;
+    if (!is_watching_ || std::filesystem::path(word).is_relative() || unchanged_.contains(word))
+        return;
     Original& original = unchanged_[word];
     original.modified = std::filesystem::last_write_time(word, error);
     if (kept_bytes_ + std::filesystem::file_size(word, error) > kept_bytes_max) return;

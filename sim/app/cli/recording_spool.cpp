@@ -5,7 +5,6 @@
 #include "sim/run/guest_recording.h"
 #include "sim/session/stored_run.h"
 
-#include <fcntl.h>
 #include <algorithm>
 #include <cstdlib>
 
@@ -34,14 +33,12 @@ bool RecordingSpool::spool_if_due() {
 
 bool RecordingSpool::write(const core::Bytes& block) {
     if (!file_ && is_ordinary_file(recording_)) {
-        std::string path = recording_ + ".XXXXXX";
-        file_ = Descriptor(::mkostemp(path.data(), O_CLOEXEC));
-        if (file_) ::unlink(path.c_str());
+        file_ = platform::File::temporary(recording_ + ".");
+        file_.drop_name();
     }
     const std::int64_t size = std::ssize(block);
     constexpr std::int64_t head = sizeof size;
-    if (!file_ || ::pwrite(file_.number(), &size, head, file_bytes_) != head ||
-        ::pwrite(file_.number(), block.data(), block.size(), file_bytes_ + head) != size)
+    if (!file_ || !file_.write(file_bytes_, std::as_bytes(std::span(&size, 1)), block))
         return false;
     file_bytes_ += head + size;
     return true;
@@ -52,10 +49,9 @@ bool RecordingSpool::read_all(const ByteSink& out) const {
     std::int64_t size = 0;
     constexpr std::int64_t head = sizeof size;
     for (std::int64_t at = 0; at < file_bytes_; at += head + size) {
-        if (::pread(file_.number(), &size, head, at) != head) return false;
+        if (file_.read(at, std::as_writable_bytes(std::span(&size, 1))) != head) return false;
         block.resize(static_cast<std::size_t>(size));
-        if (::pread(file_.number(), block.data(), block.size(), at + head) != size || !out(block))
-            return false;
+        if (file_.read(at + head, block) != size || !out(block)) return false;
     }
     return std::ranges::all_of(unwritten_, out);
 }

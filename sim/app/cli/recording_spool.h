@@ -3,7 +3,7 @@
 // recording directly, because its header and its table of names are known only at the end.
 
 #include "sim/judge/trace/trace_file.h"
-#include "sim/live/serve/descriptor.h"
+#include "sim/platform/files.h"
 #include "sim/run/run.h"
 
 #include <deque>
@@ -29,7 +29,7 @@ private:
 
     std::string recording_;
     Run& run_;
-    Descriptor file_;
+    platform::File file_;
     std::int64_t file_bytes_ = 0;
     std::deque<core::Bytes> unwritten_;  ///< while the disk is full
     std::size_t first_input_ = 0;        ///< that is in no block yet

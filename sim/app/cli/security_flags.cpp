@@ -94,7 +94,7 @@ std::expected<security::Security, std::string> SecurityFlags::open(const std::st
     if (!context) return std::unexpected(fmt::format("--tls {}: {}", tls, context.error()));
     std::error_code ignored;
     security.tls = *context;
-    security.tls_folder = std::filesystem::canonical(tls, ignored);
+    security.tls_folder = std::filesystem::canonical(tls, ignored).generic_string();
     return security;
 }
 

@@ -1,10 +1,10 @@
 // self-test: whether this build works on this machine.
 #include "core/base/printable.h"
 #include "sim/app/cli/command.h"
-#include "sim/experiment/sweep/crew.h"
-#include "sim/live/crash_test/process_tree.h"
 #include "sim/live/serve/server.h"
 #include "sim/live/snapshot/snapshot.h"
+#include "sim/platform/crew.h"
+#include "sim/platform/processes.h"
 #include "sim/scenario/config_files/text.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/load.h"
@@ -13,7 +13,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <csignal>
 #include <future>
 #include <thread>
 
@@ -95,22 +94,30 @@ bool happens_soon(const std::function<bool()>& condition) {
 }
 
 Checked check_processes() {
-    const auto started =
-        crash_test::ProcessTree::start({.command = {"sh", "-c", "(while :; do :; done) & exit 7"},
-                                        .folder = "/",
-                                        .output = "/dev/null",
-                                        .errors = "/dev/null"});
-    if (!started) return std::unexpected("cannot start sh: " + started.error());
+    using platform::Signal;
+    const auto started = platform::ProcessTree::start(
+        {.command = platform::shell_command(
+             platform::abilities().has_posix_shell
+                 ? "(while :; do :; done) & exit 7"
+                 : R"(start /b cmd /c "for /l %i in (1,1,2000000000) do @rem" & exit 7)"),
+         .folder = "."});
+    if (!started) return std::unexpected("cannot start a shell: " + started.error());
     auto& tree = **started;
-    if (!happens_soon([&] { return tree.status() && tree.is_busy(); }))
-        return std::unexpected("an orphaned process is not seen; crash-test needs /proc");
-    tree.signal(SIGSTOP);
-    if (!happens_soon([&] { return !tree.is_busy(); }))
+    if (!happens_soon([&] { return tree.status() == 7 && tree.is_busy(); }))
+        return std::unexpected("an orphaned process is not seen");
+    tree.signal(Signal::pause);
+    int idle = 0;
+    if (!happens_soon([&] { return (idle = tree.is_busy() ? 0 : idle + 1) > 20; }))
         return std::unexpected("a process cannot be paused");
-    tree.signal(SIGKILL);
+    tree.signal(Signal::resume);
+    if (!happens_soon([&] { return tree.is_busy(); }))
+        return std::unexpected("a process cannot be resumed");
+    tree.signal(Signal::kill);
     if (!happens_soon([&] { return tree.is_empty(); }))
         return std::unexpected("a process cannot be killed");
-    return "an orphaned process was found, paused and killed";
+    if (!platform::can_find_socket_owners())
+        return std::unexpected("the owner of a connection cannot be found");
+    return "an orphaned process was found, paused, resumed and killed";
 }
 
 }  // namespace

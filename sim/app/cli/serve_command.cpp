@@ -8,6 +8,8 @@
 #include "sim/judge/trace/whole_file.h"
 #include "sim/live/serve/data_folder.h"
 #include "sim/live/serve/server.h"
+#include "sim/platform/files.h"
+#include "sim/platform/system.h"
 #include "sim/scenario/forms.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"
@@ -15,10 +17,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
-
-#include <poll.h>
-#include <sys/resource.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -41,6 +39,7 @@ struct ServeFlags {
     std::string last;
     std::string ready_file;
     std::string control;
+    bool controls_by_stdio = false;
     bool ends_with_input = false;
     std::string data;
     std::string history;
@@ -111,14 +110,14 @@ public:
         if (!std::filesystem::is_regular_file(std::filesystem::symlink_status(path_, ignored)))
             return;
         std::string line;
-        std::ifstream file(path_);
-        if (std::getline(file, line) && line == line_) std::filesystem::remove(path_, ignored);
+        std::getline(std::ifstream(path_), line);
+        if (line == line_) std::filesystem::remove(path_, ignored);
     }
 
     /// Prints the error and returns false if the file cannot be written.
     bool write(const ServeFlags& options, const Server& server) {
         nlohmann::ordered_json json{{"bootstrap.servers", server.bootstrap_servers()},
-                                    {"pid", getpid()}};
+                                    {"pid", platform::this_process()}};
         if (!options.control.empty()) json["control"] = options.control;
         line_ = json_line(json);
         if (const auto written = write_whole_file(options.ready_file, line_ + "\n"); !written) {
@@ -138,7 +137,7 @@ private:
 class Status {
 public:
     explicit Status(const Common& common)
-        : quiet_(common.quiet), terminal_(isatty(STDERR_FILENO) == 1) {}
+        : quiet_(common.quiet), terminal_(platform::is_terminal(stderr)) {}
     ~Status() { clear(); }
 
     void show(Server& server) {
@@ -178,23 +177,24 @@ private:
     bool is_shown_ = false;
 };
 
-bool is_input_closed() {
-    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-    std::array<char, 4096> ignored{};
-    return ::poll(&input, 1, 0) > 0 && ::read(STDIN_FILENO, ignored.data(), ignored.size()) <= 0;
-}
-
 bool open_control(Server& server, const ServeFlags& options) {
     const nlohmann::ordered_json greeting{{"brokerscope", product_version()},
                                           {"control", control_version},
                                           {"bootstrap.servers", server.bootstrap_servers()}};
-    auto socket = ControlSocket::open(options.control, json_line(greeting),
-                                      [&gateway = server.gateway()] { gateway.wake(); });
-    if (!socket) {
-        complain_of(socket.error());
-        return false;
+    const auto wake = [&gateway = server.gateway()] { gateway.wake(); };
+    Control::Channels channels;
+    if (!options.control.empty()) {
+        auto socket = platform::open_control_socket(options.control, json_line(greeting), wake);
+        if (!socket) {
+            complain_of(socket.error());
+            return false;
+        }
+        channels.push_back(*std::move(socket));
     }
-    server.set_control(std::make_unique<Control>(*std::move(socket), server));
+    if (options.controls_by_stdio)
+        channels.push_back(platform::open_control_stdio(json_line(greeting), wake));
+    if (!channels.empty())
+        server.set_control(std::make_unique<Control>(std::move(channels), server));
     return true;
 }
 
@@ -214,7 +214,7 @@ std::expected<ServerOptions, std::string> server_options(const ServeFlags& optio
                         options.advertise));
     // What is there and can be written is not tried: a pipe would end by it.
     std::error_code none;
-    if (!options.record.empty() && (access(options.record.c_str(), W_OK) != 0 ||
+    if (!options.record.empty() && (!platform::may_write(options.record) ||
                                     std::filesystem::is_directory(options.record, none)))
         if (WholeFile trial(options.record); !trial.is_good())
             return std::unexpected("--record: " + trial.finish().error());
@@ -259,14 +259,6 @@ std::expected<void, std::string> add_history_and_data(const ServeFlags& options,
     return {};
 }
 
-/// A shell's 1024 open files are too few for a thousand connections.
-void allow_many_connections() {
-    rlimit files{};
-    if (getrlimit(RLIMIT_NOFILE, &files) != 0) return;
-    files.rlim_cur = files.rlim_max;
-    setrlimit(RLIMIT_NOFILE, &files);
-}
-
 std::expected<std::unique_ptr<Server>, std::string> start_server(
     const ServeFlags& options, const scenario::Scenario& scenario) {
     auto wanted = server_options(options, scenario.cluster.brokers.size());
@@ -292,7 +284,7 @@ int serve(const Common& common, const ServeFlags& options) {
     const auto loaded = scenario_of(options.choice);
     if (!loaded) return exit_bad_input;
     if (!common.quiet) warn_of_too_few_brokers(loaded->scenario.cluster);
-    allow_many_connections();
+    platform::allow_many_open_files();
     auto started = start_server(options, loaded->scenario);
     if (!started) {
         complain_of(started.error());
@@ -303,7 +295,7 @@ int serve(const Common& common, const ServeFlags& options) {
         print(fmt::format("bootstrap.servers={}\n{}", core::printable(server.bootstrap_servers()),
                           options.security.client_settings(server.gateway().options().security)));
     if (!flush_output()) return exit_not_as_expected;
-    if (!options.control.empty() && !open_control(server, options)) return exit_bad_input;
+    if (!open_control(server, options)) return exit_bad_input;
     std::shared_ptr<RecordingFile> recording;
     if (!options.record.empty()) {
         recording = std::make_shared<RecordingFile>(
@@ -321,7 +313,9 @@ int serve(const Common& common, const ServeFlags& options) {
             status.show(server);
             server.tell_inputs();  // so that an idle server spools its events too
             return !was_interrupted() && server.run().now() < last &&
-                   !(options.ends_with_input && is_input_closed());
+                   !(options.controls_by_stdio
+                         ? server.control()->has_lost_input()
+                         : options.ends_with_input && platform::is_input_closed());
         });
     }
     // Ctrl-C is how it ends: from here on a second one is an interruption.
@@ -370,12 +364,19 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--control", options->control,
                         "Accept control commands on this Unix socket (see guides/real-clients.md "
                         "in `brokerscope manual --folder`)");
+    command->add_flag(
+        "--control-stdio", options->controls_by_stdio,
+        "Accept control commands on standard input, and stop when it ends; implies -q");
     command->add_option("--ready-file", options->ready_file,
                         "Write bootstrap.servers to this JSON file once clients can connect");
     options->security.add_to(*command);
     command->callback([&common, &exit, options] {
         options->security.add_settings(options->choice);
-        exit = serve(common, *options);
+        Common own = common;
+        // Standard output then has only responses.
+        own.quiet |= options->controls_by_stdio;
+        own.json &= !options->controls_by_stdio;
+        exit = serve(own, *options);
     });
 }
 

@@ -4,8 +4,8 @@
 #include "sim/app/cli/command.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/experiment/fault_search/fault_sweep.h"
-#include "sim/experiment/sweep/crew.h"
 #include "sim/experiment/sweep/shrink.h"
+#include "sim/platform/crew.h"
 
 #include <fmt/format.h>
 

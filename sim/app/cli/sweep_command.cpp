@@ -6,8 +6,8 @@
 #include "sim/app/cli/output_files.h"
 #include "sim/app/cli/sweep_scenarios.h"
 #include "sim/experiment/generate/ordinary_scenario.h"
-#include "sim/experiment/sweep/crew.h"
 #include "sim/experiment/sweep/sweep.h"
+#include "sim/platform/crew.h"
 #include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>

@@ -42,7 +42,7 @@ std::vector<std::string> scenarios_in(const std::string& name) {
         const fs::path& path = entry->path();
         if ((path.extension() == ".yaml" || path.extension() == ".yml") &&
             ((!is_library && entry.depth() == 0) || has_scenario_key(path)))
-            paths.push_back(path.string());
+            paths.push_back(path.generic_string());
     }
     std::ranges::sort(paths);
     paths.erase(std::ranges::unique(paths).begin(), paths.end());
@@ -203,7 +203,7 @@ bool save_minimized_failures(const Common& common, const SweptScenarios& scenari
             const std::uint64_t seed = finding.seeds.front();
             std::string stem = failure_file_stem(space->scenario(), what, seed);
             if (const int use = ++uses[stem]; use > 1) stem += fmt::format("-{}", use);
-            const std::string path = (fs::path(folder) / (stem + ".yaml")).string();
+            const std::string path = (fs::path(folder) / (stem + ".yaml")).generic_string();
             if (keeps_existing_file(path)) return true;
             const std::string origin = core::printable(own.replay_of(seed));
             if (!write_output_file(path, fmt::format("# Minimized from: {}\n{}", origin, *text)))

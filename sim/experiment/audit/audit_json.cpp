@@ -85,6 +85,10 @@ std::string message_of(const Problem& problem, const Wording& say) {
 
 std::string uri_of(std::string_view path) {
     std::string uri = path.starts_with('/') ? "file://" : "";
+    if (path.find(":/") == 1) {  // a drive of Windows
+        uri = fmt::format("file:///{}", path.substr(0, 2));
+        path.remove_prefix(2);
+    }
     for (const char& c : path)
         uri += config_files::is_alphanumeric({&c, 1}, "/._-~")
                    ? std::string(1, c)

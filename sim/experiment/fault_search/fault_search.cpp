@@ -2,8 +2,8 @@
 
 #include "sim/experiment/fault_search/fault_sweep.h"
 #include "sim/experiment/fault_search/search_space.h"
-#include "sim/experiment/sweep/crew.h"
 #include "sim/experiment/sweep/shrink.h"
+#include "sim/platform/crew.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 

@@ -1,7 +1,7 @@
 #include "sim/experiment/fault_search/search_space.h"
 
 #include "core/base/assert.h"
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"

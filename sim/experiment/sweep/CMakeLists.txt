@@ -1,11 +1,6 @@
-if(EMSCRIPTEN)
-    set(crew crew_in_turn.cpp)
-else()
-    set(crew crew.cpp)
-endif()
 brokerscope_library(sim/experiment/sweep
-    SOURCES ${crew} faults_tried.cpp pinned_faults.cpp seeds.cpp shrink.cpp smaller.cpp sweep.cpp
+    SOURCES faults_tried.cpp pinned_faults.cpp seeds.cpp shrink.cpp smaller.cpp sweep.cpp
             symptoms.cpp tally.cpp tally_json.cpp tally_text.cpp
-    DEPENDS sim/experiment/rerun core/base core/trace sim/experiment/generate sim/judge/metrics sim/run sim/scenario
-            sim/session sim/tell/report
+    DEPENDS sim/experiment/rerun core/base core/trace sim/experiment/generate sim/judge/metrics sim/run
+            sim/scenario sim/session sim/tell/report sim/platform
     LIBRARIES fmt::fmt)

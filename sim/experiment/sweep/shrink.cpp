@@ -1,10 +1,10 @@
 #include "sim/experiment/sweep/shrink.h"
 
 #include "sim/experiment/rerun/minimize.h"
-#include "sim/experiment/sweep/crew.h"
 #include "sim/experiment/sweep/pinned_faults.h"
 #include "sim/experiment/sweep/smaller.h"
 #include "sim/experiment/sweep/symptoms.h"
+#include "sim/platform/crew.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 

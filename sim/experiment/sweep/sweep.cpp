@@ -2,7 +2,7 @@
 
 #include "core/base/hash.h"
 #include "sim/experiment/generate/ordinary_scenario.h"
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"

@@ -20,5 +20,5 @@ brokerscope_library(sim/judge/trace
         trace_store.cpp
         packed_event.cpp
         whole_file.cpp
-    DEPENDS sim/events core/trace core/base
+    DEPENDS sim/events core/trace core/base sim/platform
     LIBRARIES fmt::fmt)

@@ -1,18 +1,12 @@
 #include "sim/judge/trace/whole_file.h"
 
 #include "sim/judge/trace/output_target.h"
+#include "sim/platform/files.h"
+#include "sim/platform/system.h"
 
 #include <fmt/format.h>
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-#ifndef __EMSCRIPTEN__
-#include <sys/sendfile.h>
-#endif
-
 #include <cerrno>
-#include <csignal>
 #include <cstring>
 #include <filesystem>
 
@@ -23,36 +17,16 @@ namespace {
 /// A name next to `place` that stays within the file system's limit of 255 bytes.
 std::string temporary_name(const std::filesystem::path& place, int attempt) {
     constexpr std::size_t stem_bytes_max = 200;
-    const std::string stem = place.filename().string().substr(0, stem_bytes_max);
+    std::string stem = place.filename().generic_string();
+    // Some file systems reject half a UTF-8 character.
+    std::size_t size = std::min(stem.size(), stem_bytes_max);
+    while (size > 0 && (stem[size] & 0xc0) == 0x80) --size;
+    stem.resize(size);
     const std::string suffix = attempt == 0 ? "" : fmt::format("-{}", attempt);
-    return (place.parent_path() / fmt::format("{}.{}{}.part", stem, ::getpid(), suffix)).string();
+    return (place.parent_path() /
+            fmt::format("{}.{}{}.part", stem, platform::this_process(), suffix))
+        .generic_string();
 }
-
-/// Overwrites `place` with the contents of `source` and returns errno, or 0. Space is reserved
-/// first and signals wait, so that neither a full disk nor Ctrl-C leaves half a file.
-#ifdef __EMSCRIPTEN__
-int copy_over(int, const std::string&) { return ENOSYS; }  // files in memory can all be renamed
-#else
-int copy_over(int source, const std::string& place) {
-    const off_t size = ::lseek(source, 0, SEEK_END);
-    const int target = ::open(place.c_str(), O_WRONLY | O_CLOEXEC);
-    if (target < 0) return errno;
-    sigset_t all, before;
-    ::sigfillset(&all);
-    ::pthread_sigmask(SIG_BLOCK, &all, &before);
-    int error = 0;
-    if (size > 0 && ::fallocate(target, FALLOC_FL_KEEP_SIZE, 0, size) != 0 && errno != EOPNOTSUPP)
-        error = errno;
-    for (off_t at = 0; error == 0 && at < size;) {
-        const ssize_t sent = ::sendfile(target, source, &at, static_cast<std::size_t>(size - at));
-        if (sent <= 0) error = sent < 0 ? errno : EIO;
-    }
-    if (error == 0 && ::ftruncate(target, size) != 0) error = errno;
-    if (::close(target) != 0 && error == 0) error = errno;
-    ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
-    return error;
-}
-#endif
 
 }  // namespace
 
@@ -70,16 +44,17 @@ WholeFile::WholeFile(const std::string& path, Access access) : path_(path) {
         case OutputTarget::Kind::file: open_temporary(access); break;
         case OutputTarget::Kind::descriptor:
             (void)std::fflush(stdout);  // earlier output comes first
-            adopt(::fcntl(target.descriptor, F_DUPFD_CLOEXEC, 0));
+            adopt(platform::File::duplicate(target.descriptor).to_stream());
             break;
         case OutputTarget::Kind::stream:
-            adopt(::open(place_.c_str(), O_WRONLY | O_APPEND | O_NOCTTY | O_CLOEXEC));
+            adopt(platform::File::open(place_, platform::File::Mode::append).to_stream());
             break;
     }
 }
 
 WholeFile::~WholeFile() {
-    if (!beside_.empty()) ::unlink(beside_.c_str());
+    file_.reset();
+    if (!beside_.empty()) platform::remove_file(beside_.c_str());
     forget_temporary();
 }
 
@@ -87,45 +62,35 @@ void WholeFile::note_error() {
     if (error_ == 0) error_ = errno != 0 ? errno : EIO;
 }
 
-void WholeFile::adopt(int descriptor) {
-    if (descriptor >= 0) file_.reset(::fdopen(descriptor, "wb"));
-    if (file_) return;
-    note_error();
-    if (descriptor >= 0) ::close(descriptor);
+void WholeFile::adopt(std::FILE* stream) {
+    file_.reset(stream);
+    if (!file_) note_error();
 }
 
 void WholeFile::open_temporary(Access access) {
-    struct stat old{};
-    replaces_ = ::stat(place_.c_str(), &old) == 0;
+    replaces_ = platform::identity_of(place_).has_value();
     // A rename would ignore that the file is write-protected.
-    if (replaces_ && ::faccessat(AT_FDCWD, place_.c_str(), W_OK, AT_EACCESS) != 0)
-        return note_error();
-    const mode_t mode = replaces_ || access == Access::owner_only ? 0600 : 0666;
+    if (replaces_ && !platform::may_write(place_)) return note_error();
+
     constexpr int attempts_max = 100;
-    int descriptor = -1;
+    platform::File file;
     int error = EEXIST;
     for (int attempt = 0; error == EEXIST && attempt < attempts_max; ++attempt) {
         beside_ = temporary_name(place_, attempt);
         if (const auto add = output_hooks().add_temporary) add(beside_);
-        descriptor = ::open(beside_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-        error = descriptor < 0 ? errno : 0;
-        if (descriptor < 0) forget_temporary();
+        file = platform::File::open(beside_, platform::File::Mode::create_new,
+                                    replaces_ || access == Access::owner_only);
+        error = file ? 0 : errno;
+        if (!file) forget_temporary();
     }
     if (replaces_ && (error == EACCES || error == EPERM || error == EROFS)) {
         copies_in_place_ = true;
-        file_.reset(std::tmpfile());
-        if (!file_) note_error();
-        return;
+        return adopt(std::tmpfile());
     }
     error_ = error;
     if (!is_good()) return;
-    if (replaces_) {
-        // Best effort: only root can give a file away, and some file systems have no modes.
-        if (::fchown(descriptor, old.st_uid, old.st_gid) != 0)
-            (void)!::fchown(descriptor, static_cast<uid_t>(-1), old.st_gid);
-        ::fchmod(descriptor, old.st_mode & 0777);
-    }
-    adopt(descriptor);
+    if (replaces_) file.copy_owner_and_mode(place_);
+    adopt(std::move(file).to_stream());
 }
 
 void WholeFile::forget_temporary() {
@@ -144,14 +109,14 @@ bool WholeFile::write(core::BytesView bytes) {
 std::expected<void, std::string> WholeFile::finish() {
     errno = 0;
     if (is_good() && std::fflush(file_.get()) != 0) note_error();
-    if (is_good() && copies_in_place_) error_ = copy_over(::fileno(file_.get()), place_);
+    const auto written = [&] { return platform::File::duplicate(fileno(file_.get())); };
+    if (is_good() && copies_in_place_ && !platform::overwrite(place_, written())) note_error();
     // Some file systems report a full disk only now. The old file must outlive that.
-    if (is_good() && replaces_ && !copies_in_place_ && ::fsync(::fileno(file_.get())) != 0 &&
-        errno != EINVAL)
+    if (is_good() && replaces_ && !copies_in_place_ && !written().sync() && errno != EINVAL)
         note_error();
     if (file_ && std::fclose(file_.release()) != 0) note_error();
     if (is_good() && !beside_.empty()) {
-        if (std::rename(beside_.c_str(), place_.c_str()) != 0) note_error();
+        if (!platform::rename(beside_, place_)) note_error();
         if (is_good()) forget_temporary();
     }
     if (is_good()) return {};

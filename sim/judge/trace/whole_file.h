@@ -42,7 +42,7 @@ private:
         void operator()(std::FILE* file) const { (void)std::fclose(file); }
     };
     void note_error();
-    void adopt(int descriptor);
+    void adopt(std::FILE* stream);
     void open_temporary(Access access);
     void forget_temporary();
 

@@ -10,6 +10,13 @@ namespace brokerscope::sim::crash_test {
 std::vector<std::string> describe_doubts(const SearchResult& result, const Speech& say) {
     std::vector<std::string> doubts;
     if (result.verdict() != SearchVerdict::inconclusive) return doubts;
+    if (result.lacking_sigterm > 0)
+        doubts.push_back(
+            say.fill("{} trials of a graceful shutdown were not run, because this system has no "
+                     "SIGTERM. To pass without them, add --skip terminate.",
+                     "{} 个正常关闭的试验没有运行，因为这个系统没有 SIGTERM。若不需要它们，请加上 "
+                     "--skip terminate。",
+                     result.lacking_sigterm));
     for (const std::string& topic : result.untested_topics)
         doubts.push_back(say.fill(
             "The program writes to {} only while it shuts down, so no fault tested those writes.",

@@ -3,12 +3,11 @@
 #include "core/base/assert.h"
 #include "core/base/printable.h"
 #include "sim/live/crash_test/trial_folders.h"
+#include "sim/live/crash_test/wording.h"
 
 #include <fmt/format.h>
-#include <sys/wait.h>
 
 #include <algorithm>
-#include <csignal>
 #include <cstdio>
 
 namespace brokerscope::sim::crash_test {
@@ -48,7 +47,7 @@ void Hooks::fail(const Hook& hook, const std::string& how) {
 
 void Hooks::check_exit(const Hook& hook) {
     if (!hook.process) return;
-    if (const int status = hook.process->status().value_or(0); status != 0)
+    if (const ExitStatus status = hook.process->status().value_or(0); status != 0)
         fail(hook, describe_exit(status, say_));
 }
 
@@ -87,8 +86,7 @@ bool Hooks::poll_ready() {
         if (*status == 0) return true;
         last_poll_ = last_lines(last->second.output);
         constexpr int command_not_found = 127;
-        if (WIFEXITED(*status) && WEXITSTATUS(*status) == command_not_found)
-            check_exit(last->second);
+        if (*status == command_not_found) check_exit(last->second);
         last->second.process.reset();
         next_poll_ = clock_now() + poll_interval;
     }
@@ -127,7 +125,7 @@ void Hooks::tear_down() {
     supervise();
     run("teardown", spec_.hooks.teardown, false);
     for (const auto& [name, hook] : hooks_)
-        if (hook.process) hook.process->signal(SIGTERM);
+        if (hook.process) hook.process->signal(Signal::terminate);
     for (const Seconds until = clock_now() + server_wait_max;
          has_processes() && clock_now() < until;)
         serve_();
@@ -140,7 +138,7 @@ bool Hooks::has_processes() {
     });
 }
 
-bool Hooks::contains(pid_t process) const {
+bool Hooks::contains(platform::ProcessId process) const {
     return std::ranges::any_of(hooks_, [&](const auto& one) {
         return one.second.process && one.second.process->contains(process);
     });

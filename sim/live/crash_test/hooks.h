@@ -37,7 +37,7 @@ public:
     void tear_down();
 
     bool has_processes();
-    bool contains(pid_t process) const;
+    bool contains(platform::ProcessId process) const;
     /// The first one.
     const std::optional<Failure>& failure() const { return failure_; }
 

@@ -1,6 +1,7 @@
 #include "sim/live/crash_test/placeholders.h"
 
 #include "core/base/shell_word.h"
+#include "sim/platform/processes.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -15,6 +16,11 @@ namespace {
 class Quoting {
 public:
     void read(char c) {
+        if (!platform::abilities().has_posix_shell) {
+            // cmd.exe knows only double quotes.
+            if (c == '"') open_ = open_.size() == 1 ? "(\"" : "(";
+            return;
+        }
         const char inner = open_.back();
         const char before = std::exchange(last_, c);
         if (inner == '\'' || inner == '#') {
@@ -34,6 +40,8 @@ public:
     std::string quoted(const std::string& value) const {
         const std::string word = core::shell_word(value);
         const char inner = open_.back();
+        if (!platform::abilities().has_posix_shell)
+            return word == value || inner == '"' ? value : '"' + value + '"';
         return word != value && (inner == '"' || inner == '\'') ? inner + word + inner : word;
     }
 
@@ -73,11 +81,12 @@ std::string fill_script(std::string_view script, const Lookup& lookup) {
 }
 
 bool is_shell(const std::string& program) {
-    const std::string name = std::filesystem::path(program).filename();
+    const std::string name = std::filesystem::path(program).stem().generic_string();
     return name == "sh" || name == "bash" || name == "dash" || name == "zsh";
 }
 
 bool is_script(const std::vector<std::string>& command, std::size_t index) {
+    if (command == platform::shell_command(command[index])) return true;
     return index >= 2 && command[index - 1].starts_with('-') && command[index - 1].ends_with('c') &&
            std::ranges::any_of(std::span(command).first(index), is_shell);
 }

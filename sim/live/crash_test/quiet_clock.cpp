@@ -1,7 +1,5 @@
 #include "sim/live/crash_test/quiet_clock.h"
 
-#include <sys/stat.h>
-
 #include <algorithm>
 #include <filesystem>
 
@@ -23,10 +21,14 @@ std::uint64_t folder_signature(const std::string& folder) {
     std::error_code error;
     for (std::filesystem::recursive_directory_iterator entry(folder, error), end;
          !error && entry != end && files++ < files_max; entry.increment(error)) {
-        struct stat file{};
-        if (::lstat(entry->path().c_str(), &file) != 0) continue;
-        signature += static_cast<std::uint64_t>(file.st_mtim.tv_sec) * 1'000'000'000 +
-                     static_cast<std::uint64_t>(file.st_mtim.tv_nsec + file.st_size);
+        std::error_code ignored;
+        if (entry->is_symlink(ignored)) continue;
+        // By its path: on Windows, a listing lags behind a file that is open.
+        signature +=
+            static_cast<std::uint64_t>(std::filesystem::last_write_time(entry->path(), ignored)
+                                           .time_since_epoch()
+                                           .count()) +
+            std::filesystem::file_size(entry->path(), ignored);
     }
     return signature;
 }

@@ -1,6 +1,6 @@
 #include "sim/live/crash_test/relay.h"
 
-#include "sim/live/serve/socket_owner.h"
+#include "sim/platform/processes.h"
 #include "sim/scenario/forms.h"
 
 #include <boost/asio/connect.hpp>
@@ -8,7 +8,6 @@
 #include <boost/asio/ip/udp.hpp>
 #include <boost/asio/write.hpp>
 
-#include <unistd.h>
 #include <list>
 
 namespace brokerscope::sim::crash_test {
@@ -180,7 +179,8 @@ std::uint16_t Relay::reserve_port() {
     constexpr int count = 12'000;
     const auto loopback = asio::ip::address_v4::loopback();
     for (int i = 0; i < count; ++i) {
-        const auto port = static_cast<std::uint16_t>(first + (::getpid() + i) % count);
+        const auto port =
+            static_cast<std::uint16_t>(first + (platform::this_process() + i) % count);
         asio::ip::udp::socket lock(impl_->gateway.context());
         tcp::socket probe(impl_->gateway.context());
         error_code error;
@@ -206,13 +206,13 @@ void Relay::reset(int connection) {
     if (const Impl::Pointer found = impl_->find(connection)) impl_->close(found, true);
 }
 
-pid_t Relay::process_of(int connection) const {
+platform::ProcessId Relay::process_of(int connection) const {
     const Impl::Pointer found = impl_->find(connection);
     if (!found) return 0;
     error_code ignored;
     const tcp::socket& socket = found->client.socket;
-    return socket_owner(socket.remote_endpoint(ignored).port(),
-                        socket.local_endpoint(ignored).port(), {});
+    return platform::socket_owner(socket.remote_endpoint(ignored).port(),
+                                  socket.local_endpoint(ignored).port(), {});
 }
 
 const std::map<std::string, std::string>& Relay::errors() const { return impl_->errors; }

@@ -3,8 +3,7 @@
 // by themselves: the caller decides what becomes of each connection and each piece of data.
 
 #include "sim/live/serve/gateway.h"
-
-#include <sys/types.h>
+#include "sim/platform/system.h"
 
 #include <cstdint>
 #include <expected>
@@ -50,7 +49,7 @@ public:
     /// These three accept a connection that has closed.
     void pass(const RelayInput& input);
     void reset(int connection);
-    pid_t process_of(int connection) const;
+    platform::ProcessId process_of(int connection) const;
 
     /// Why the latest attempt to reach a target has failed, by proxy.
     const std::map<std::string, std::string>& errors() const;

@@ -51,6 +51,9 @@ public:
         result_.is_single_trial = options.only.has_value();
         result_.mirrors_project = reference_.plan.mirrors_project && !spec.needs_project;
         if (!options.only) apply_waivers();
+        if (!platform::abilities().has_sigterm)
+            result_.lacking_sigterm = std::erase_if(
+                faults_, [](const Fault& one) { return one.kind == FaultKind::terminate; });
         result_.reference = reference_.results;
         result_.steps = reference_.outcome.steps.size();
         result_.planned = faults_.size();
@@ -272,7 +275,7 @@ SearchVerdict SearchResult::verdict() const {
                 (trial.has_lasting_difference() || trial.fault.is_targeted)) ||
                (trial.status == TrialStatus::not_reached && trial.fault.is_targeted);
     });
-    return has_doubt || !untested_topics.empty() || !silent_groups.empty() ||
+    return has_doubt || lacking_sigterm > 0 || !untested_topics.empty() || !silent_groups.empty() ||
                    count(TrialStatus::passed) == 0
                ? SearchVerdict::inconclusive
                : SearchVerdict::passed;
@@ -280,6 +283,11 @@ SearchVerdict SearchResult::verdict() const {
 
 std::expected<SearchResult, Problem> search(Spec spec, const SearchOptions& options,
                                             const std::function<bool(const SearchResult&)>& go_on) {
+    // Faults would otherwise hit the wrong instance, and a busy program would seem finished.
+    if (!platform::can_find_socket_owners())
+        return std::unexpected(
+            Problem{"crash-test cannot inspect the processes of this machine. On Linux, it needs "
+                    "/proc and a loopback interface."});
     const auto folder = make_temporary_folder();
     if (!folder) return std::unexpected(Problem{folder.error()});
     auto result = search_in(*folder, spec, options, go_on);

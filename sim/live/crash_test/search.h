@@ -91,6 +91,7 @@ struct SearchResult {
     std::vector<std::string> untested_topics = {};
     std::set<std::string> silent_groups = {};         ///< see Outcome
     std::map<std::string, std::size_t> skipped = {};  ///< trials, by the text of the waiver
+    std::size_t lacking_sigterm = 0;                  ///< trials that this system cannot run
     bool mirrors_project = false;
     bool is_single_trial = false;
     /// Why failed trials could not be kept where they belong.

@@ -4,6 +4,7 @@
 #include "sim/judge/trace/trace_file.h"
 #include "sim/live/crash_test/result_check.h"
 #include "sim/live/security/security.h"
+#include "sim/platform/processes.h"
 #include "sim/scenario/scenario.h"
 
 #include <chrono>
@@ -14,6 +15,12 @@
 #include <vector>
 
 namespace brokerscope::sim::crash_test {
+
+using platform::ExitStatus;
+using platform::Launch;
+using platform::ProcessTree;
+using platform::shell_command;
+using platform::Signal;
 
 /// Real time.
 using Seconds = double;
@@ -34,6 +41,7 @@ struct HookCommands {
     std::string teardown;
 };
 
+/// trial_worker.cpp lists what a trial gets of it.
 struct Spec {
     scenario::Scenario scenario;  ///< without faults
     TraceHeader header;           ///< for recordings
@@ -42,6 +50,7 @@ struct Spec {
     std::vector<std::string> command;
     Variables services;  ///< further programs, as shell commands by name
     security::Security security;
+    std::vector<std::string> client_certificates;
     HookCommands hooks;
     Variables environment;
     Variables templates;                                      ///< their contents by file name
@@ -73,9 +82,5 @@ struct Spec {
     /// Do records arrive while the program runs?
     bool has_live_input() const { return !hooks.drive.empty() || !services.empty(); }
 };
-
-inline std::vector<std::string> shell_command(const std::string& script) {
-    return {"/bin/sh", "-c", script};
-}
 
 }  // namespace brokerscope::sim::crash_test

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <csignal>
 
 namespace brokerscope::sim::crash_test {
 
@@ -226,7 +225,7 @@ void Trial::stop_program() {
     for (Instance& instance : instances_) {
         instance.starts_at.reset();
         instance.life.is_terminated = true;
-        if (instance.life.process) instance.life.process->signal(SIGTERM);
+        if (instance.life.process) instance.life.process->signal(Signal::terminate);
     }
     const Seconds limit = plan_.is_patient || is_reference() ? patient_stop_limit : stop_limit;
     clock_.restart();

@@ -9,11 +9,11 @@
 
 #include "sim/live/crash_test/hooks.h"
 #include "sim/live/crash_test/outcome.h"
-#include "sim/live/crash_test/process_tree.h"
 #include "sim/live/crash_test/quiet_clock.h"
 #include "sim/live/serve/client_request.h"
 #include "sim/live/serve/group_watch.h"
 #include "sim/live/serve/server.h"
+#include "sim/platform/processes.h"
 #include "sim/scenario/speech.h"
 #include "sim/tell/report/report_text.h"
 
@@ -117,12 +117,12 @@ private:
     void save_run();
 
     // Processes (trial_processes.cpp).
-    Instance* owner_of(const std::function<pid_t()>& find_process);
+    Instance* owner_of(const std::function<platform::ProcessId()>& find_process);
     /// Those of which no instance has connected yet.
     std::set<std::string> absent_services() const;
     void start(Instance& instance);
     void supervise(Instance& instance);
-    void on_exit(Instance& instance, int status);
+    void on_exit(Instance& instance, ExitStatus status);
     void kill(Instance& instance);
     void retire(Instance& instance);
     void expire(const Life& life);

@@ -10,7 +10,6 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <csignal>
 
 namespace brokerscope::sim::crash_test {
 
@@ -41,8 +40,8 @@ std::optional<core::Bytes> join_of_another(const core::SharedBytes& frame) {
     return core::encode_request(heartbeat->header, heartbeat->body);
 }
 
-void signal(const std::unique_ptr<ProcessTree>& process, int number) {
-    if (process) process->signal(number);
+void signal(const std::unique_ptr<ProcessTree>& process, Signal which) {
+    if (process) process->signal(which);
 }
 
 }  // namespace
@@ -88,7 +87,7 @@ void Trial::kill_after(Instance& instance) {
         await_proxy_response(target_->connection);
         return kill(instance);
     }
-    signal(instance.life.process, SIGSTOP);
+    signal(instance.life.process, Signal::pause);
     const GuestLink link = target_ && target_->request ? target_->request->link : GuestLink{};
     release();
     for (int i = 0; i < 100 && server_.switchboard().awaits_response(link); ++i)
@@ -102,7 +101,7 @@ void Trial::terminate(Instance& instance) {
     if (target_ && target_->request && !was_produce) release();
     instance.life.held_api = core::ApiKey::produce;
     instance.life.is_terminated = true;
-    signal(instance.life.process, SIGTERM);
+    signal(instance.life.process, Signal::terminate);
     const auto has_ended = [&] { return !instance.life.is_terminated; };
     wait_until(
         [&] {
@@ -117,12 +116,12 @@ void Trial::terminate(Instance& instance) {
 void Trial::stall_then_kill(Instance& instance) {
     const bool is_fetch = plan_.fault && plan_.fault->step.name == "Fetch";
     if (is_fetch) instance.life.held_api = core::ApiKey::fetch;
-    signal(instance.life.process, SIGSTOP);
+    signal(instance.life.process, Signal::pause);
     instance.life.is_paused = true;
     wait_until([] { return false; }, std::max(baseline_.commit_delay, commit_interval) + 1);
     instance.life.is_paused = false;
     const Seconds resumed_at = clock_now();
-    signal(instance.life.process, SIGCONT);
+    signal(instance.life.process, Signal::resume);
     if (is_fetch) {
         // A stall also ends a short handler's own wait, so the handler wins the race. But the
         // overdue timer starts again now, so the records can arrive just before it elapses next.
@@ -227,7 +226,7 @@ void Trial::fail_over() {
 }
 
 void Trial::pause(Instance& instance) {
-    signal(instance.life.process, SIGSTOP);
+    signal(instance.life.process, Signal::pause);
     instance.life.is_paused = true;
     expire(instance.life);
     server_.skip(core::milliseconds(100));
@@ -240,7 +239,7 @@ void Trial::pause(Instance& instance) {
         wait_until([&] { return clock_.quiet() > 2 * spec_.settle; }, stall_max);
     }
     instance.life.is_paused = false;
-    signal(instance.life.process, SIGCONT);
+    signal(instance.life.process, Signal::resume);
     note(instance, std::string(say_("continues", "继续运行")));
     if (has_joined) awaits_rejoin_until_ = clock_now() + next_heartbeat_max;
 }

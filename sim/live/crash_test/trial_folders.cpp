@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/live/crash_test/outcome.h"
+#include "sim/platform/files.h"
 
 #include <fmt/format.h>
 
@@ -62,11 +63,11 @@ std::error_code copy_folder(const fs::path& from, const fs::path& to) {
 }  // namespace
 
 std::expected<std::string, std::string> make_temporary_folder() {
-    const char* named = std::getenv("TMPDIR");
-    const std::string parent = named != nullptr && *named != '\0' ? named : "/tmp";
+    const std::string parent = platform::temporary_folder();
     std::error_code ignored;
-    std::string path = (fs::absolute(parent, ignored) / "brokerscope-XXXXXX").string();
-    if (::mkdtemp(path.data()) != nullptr) return path;
+    std::string path = platform::create_unique_folder(
+        (fs::absolute(parent, ignored) / "brokerscope-").generic_string());
+    if (!path.empty()) return path;
     return std::unexpected(fmt::format("cannot create a folder in {}: {}; set TMPDIR",
                                        core::printable(parent), std::strerror(errno)));
 }
@@ -87,6 +88,7 @@ std::string last_lines(const std::string& path) {
     bool is_all_ours = true;
     for (std::string line; std::getline(file, line);) {
         is_all_ours = is_all_ours && line.starts_with("[brokerscope: ");
+        if (line.ends_with('\r')) line.pop_back();
         remove_colors(line);
         std::ranges::replace(line, '\t', ' ');
         if (line.size() > line_bytes) line = line.substr(0, line_bytes) + "…";
@@ -110,10 +112,10 @@ std::expected<std::string, std::string> keep_trial(const std::string& folder, co
     for (int number = 2; fs::exists(kept, error) && !fs::exists(kept / trial_file, error); ++number)
         kept = fs::path(out) / fmt::format("{}.{}", name, number);
     const auto failure = [&](const std::string& why) {
-        return std::unexpected(fmt::format("{}: cannot write: {}", kept.string(), why));
+        return std::unexpected(fmt::format("{}: cannot write: {}", kept.generic_string(), why));
     };
-    std::string staged = kept.string() + ".part-XXXXXX";
-    if (::mkdtemp(staged.data()) == nullptr) return failure(std::strerror(errno));
+    const std::string staged = platform::create_unique_folder(kept.generic_string() + ".part-");
+    if (staged.empty()) return failure(std::strerror(errno));
     fs::rename(folder, staged, error);
     const bool is_moved = !error;
     if (!is_moved) error = copy_folder(folder, staged);  // `out` is on another file system
@@ -126,7 +128,7 @@ std::expected<std::string, std::string> keep_trial(const std::string& folder, co
         return failure(error.message());
     }
     fs::permissions(kept, fs::perms::owner_all, ignored);
-    return kept.string();
+    return kept.generic_string();
 }
 
 }  // namespace brokerscope::sim::crash_test

@@ -1,12 +1,10 @@
 #pragma once
-// Runs trials in forked processes, each in a folder of its own.
+// Runs trials in other processes, each in a folder of its own.
 
 #include "sim/live/crash_test/outcome.h"
 
-#include <sys/types.h>
-
 #include <cstddef>
-#include <map>
+#include <list>
 #include <optional>
 #include <string>
 #include <utility>
@@ -33,13 +31,17 @@ public:
     std::optional<FinishedTrial> next();
     /// Returns when the running trials and their programs have ended.
     void cancel();
-    std::size_t running() const { return workers_.size() + (unstarted_ ? 1 : 0); }
+    std::size_t running() const { return running_.size(); }
 
 private:
+    struct Running {
+        std::unique_ptr<platform::Worker> worker;  ///< null: the system had no process for it
+        FinishedTrial trial;
+    };
+
     const Spec& spec_;
     std::string folder_;
-    std::map<pid_t, FinishedTrial> workers_;
-    std::optional<FinishedTrial> unstarted_;  ///< the system had no process for it
+    std::list<Running> running_;
     std::size_t started_ = 0;
 };
 

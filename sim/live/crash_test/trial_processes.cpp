@@ -1,6 +1,7 @@
 // Starts, restarts and kills the instances of the program. See trial.h.
 
 #include "sim/live/crash_test/trial.h"
+#include "sim/live/crash_test/wording.h"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -19,8 +20,9 @@ constexpr int exits_without_fault_max = 3;
 }  // namespace
 
 /// Null for a hook. A process that is nobody's, such as one in a container, counts as the program.
-Trial::Instance* Trial::owner_of(const std::function<pid_t()>& find_process) {
-    const pid_t process = instances_.size() == 1 && !hooks_.has_processes() ? 0 : find_process();
+Trial::Instance* Trial::owner_of(const std::function<platform::ProcessId()>& find_process) {
+    const platform::ProcessId process =
+        instances_.size() == 1 && !hooks_.has_processes() ? 0 : find_process();
     if (process != 0 && hooks_.contains(process)) return nullptr;
     Instance* any = nullptr;
     for (Instance& instance : instances_) {
@@ -62,7 +64,7 @@ void Trial::supervise(Instance& instance) {
     }
 }
 
-void Trial::on_exit(Instance& instance, int status) {
+void Trial::on_exit(Instance& instance, ExitStatus status) {
     const std::string how = describe_exit(status, say_);
     note(instance, how);
     const bool was_asked = instance.life.is_terminated || is_stopping_;

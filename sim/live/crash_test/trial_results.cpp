@@ -38,11 +38,11 @@ void Trial::run_query(const ResultCheck& check) {
     const auto query = ProcessTree::start(launch);
     if (query) wait_until([&] { return (*query)->status().has_value(); }, query_limit);
     outcome_.results[check.what] = lines_of(launch.output);
-    constexpr int not_ended = -1;
-    const int status = query ? (*query)->status().value_or(not_ended) : not_ended;
+    constexpr ExitStatus not_ended = INT64_MIN;
+    const ExitStatus status = query ? (*query)->status().value_or(not_ended) : not_ended;
     const Items errors = lines_of(launch.errors);
     // grep exits with 1 when it has no lines to print.
-    const bool has_failed = status != 0 && !(status == 1 << 8 && errors.empty());
+    const bool has_failed = status != 0 && !(status == 1 && errors.empty());
     if (has_failed && outcome_.ending == Ending::caught_up) {
         outcome_.ending = Ending::query_failed;
         outcome_.detail = fmt::format(

@@ -143,4 +143,10 @@ std::string describe_ending(const Outcome& outcome, const Speech& say) {
     }
 }
 
+std::string describe_exit(ExitStatus status, const Speech& say) {
+    return status >= 0 ? say.fill("exits with code {}", "以退出码 {} 退出", status)
+                       : say.fill("ends with signal {} ({})", "因信号 {}（{}）结束", -status,
+                                  platform::signal_name(static_cast<int>(-status)));
+}
+
 }  // namespace brokerscope::sim::crash_test

@@ -21,4 +21,7 @@ std::string describe_ending(const Outcome& outcome, const Speech& say);
 /// The first few, quoted and shortened.
 std::string some_of(const Items& items);
 
+/// Such as `exits with code 3`.
+std::string describe_exit(ExitStatus status, const Speech& say);
+
 }  // namespace brokerscope::sim::crash_test

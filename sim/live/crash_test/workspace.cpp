@@ -4,11 +4,43 @@
 
 #include <fmt/format.h>
 
+#include <fstream>
 #include <utility>
 
 namespace brokerscope::sim::crash_test {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::uintmax_t copied_bytes_max = 16 << 20;
+
+bool is_small_folder(const fs::path& folder) {
+    constexpr std::uintmax_t entry_bytes = 8 << 10;
+    std::uintmax_t bytes = 0;
+    std::error_code error;
+    for (fs::recursive_directory_iterator entry(folder, error), end;
+         !error && entry != end && bytes <= copied_bytes_max; entry.increment(error))
+        bytes += entry_bytes + (entry->is_regular_file(error) ? entry->file_size(error) : 0);
+    return !error && bytes <= copied_bytes_max;
+}
+
+/// Windows allows symbolic links only in Developer Mode.
+void link_or_copy(const fs::directory_entry& entry, const fs::path& to, const std::string& output) {
+    std::error_code ignored;
+    if (entry.is_directory(ignored))
+        fs::create_directory_symlink(entry, to, ignored);
+    else
+        fs::create_symlink(entry, to, ignored);
+    if (fs::is_symlink(to, ignored)) return;
+    if (is_small_folder(entry)) return fs::copy(entry, to, fs::copy_options::recursive, ignored);
+    std::ofstream(output, std::ios::app) << fmt::format(
+        "[brokerscope: cannot link {} into the trial's folder; allow symbolic links, or use "
+        "--cwd]\n",
+        to.filename().generic_string());
+}
+
+}  // namespace
 
 Workspace::Workspace(const Spec& spec, const TrialPlan& plan, Relay& relay,
                      const std::string& folder)
@@ -42,7 +74,6 @@ std::expected<void, std::string> Workspace::prepare(const Server& server) {
 }
 
 void Workspace::mirror_project() {
-    constexpr std::uintmax_t copied_bytes_max = 16 << 20;
     std::error_code error, ignored;
     for (fs::directory_iterator entry(spec_.project, error), end; !error && entry != end;
          entry.increment(error)) {
@@ -52,7 +83,7 @@ void Workspace::mirror_project() {
             fs::copy_file(entry->path(), copy, ignored);
             fs::last_write_time(copy, entry->last_write_time(ignored), ignored);
         } else {
-            fs::create_symlink(entry->path(), copy, ignored);
+            link_or_copy(*entry, copy, folder_ + "/" + output_file);
         }
         mirrored_[copy] = fs::last_write_time(copy, ignored);
     }

@@ -3,9 +3,9 @@
 
 #include "sim/live/crash_test/outcome.h"
 #include "sim/live/crash_test/placeholders.h"
-#include "sim/live/crash_test/process_tree.h"
 #include "sim/live/crash_test/relay.h"
 #include "sim/live/serve/server.h"
+#include "sim/platform/processes.h"
 
 #include <filesystem>
 #include <map>

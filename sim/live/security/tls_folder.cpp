@@ -2,14 +2,12 @@
 
 #include "sim/judge/trace/whole_file.h"
 #include "sim/live/security/certificates.h"
+#include "sim/platform/files.h"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
-#include <sys/file.h>
 
-#include <fcntl.h>
-#include <unistd.h>
 #include <algorithm>
 #include <filesystem>
 
@@ -154,12 +152,9 @@ std::expected<std::shared_ptr<ssl_ctx_st>, std::string> open_tls_folder(const Tl
     fs::create_directories(request.folder, error);
     if (error) return std::unexpected("cannot create this folder: " + error.message());
     // Parallel tests may start their servers with the same new folder.
-    const int lock = ::open(request.folder.c_str(), O_RDONLY | O_CLOEXEC);
-    if (lock < 0) return std::unexpected("cannot open this folder");
-    ::flock(lock, LOCK_EX);
-    auto context = TlsFolder(request).open();
-    ::close(lock);
-    return context;
+    const platform::File lock = platform::File::lock_folder(request.folder, true);
+    if (!lock && errno == EACCES) return std::unexpected("cannot open this folder");
+    return TlsFolder(request).open();
 }
 
 }  // namespace brokerscope::sim::security

@@ -1,4 +1,5 @@
 #include "sim/live/serve/broker_port.h"
+#include "sim/platform/system.h"
 
 #include <fmt/format.h>
 #include <boost/asio/steady_timer.hpp>
@@ -37,7 +38,9 @@ error_code BrokerPort::reopen() {
     close();
     error_code error;
     (void)acceptor_.open(bound_.protocol(), error);
-    if (!error) (void)acceptor_.set_option(tcp::acceptor::reuse_address(true), error);
+    if (!error)
+        (void)acceptor_.set_option(
+            tcp::acceptor::reuse_address(platform::abilities().needs_reuse_address), error);
     if (!error) (void)acceptor_.bind(bound_, error);
     if (error || !is_listening_) return error;
     (void)acceptor_.listen(asio::socket_base::max_listen_connections, error);

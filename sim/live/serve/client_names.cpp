@@ -49,10 +49,11 @@ ClientNames::Node& ClientNames::add_node(const std::string& client_id) {
 /// In doubt it is. Pre: the node has connections.
 bool ClientNames::is_same_process(GuestLink link, const Node& node) const {
     if (node.links.contains(link) || links_.size() > links_with_lookup_max) return true;
-    const pid_t own = lookups_.process_of(link);
+    const platform::ProcessId own = lookups_.process_of(link);
     if (own == 0) return true;
     for (const GuestLink other : node.links)
-        if (const pid_t process = lookups_.process_of(other); process != 0) return process == own;
+        if (const platform::ProcessId process = lookups_.process_of(other); process != 0)
+            return process == own;
     return true;
 }
 

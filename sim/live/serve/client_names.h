@@ -12,9 +12,8 @@
 #include "core/base/api_key.h"
 #include "core/base/bytes.h"
 #include "core/base/types.h"
+#include "sim/platform/system.h"
 #include "sim/world/guest/guest_link.h"
-
-#include <sys/types.h>
 
 #include <cstddef>
 #include <functional>
@@ -31,7 +30,7 @@ class ClientNames {
 public:
     struct Lookups {
         /// 0: unknown.
-        std::function<pid_t(GuestLink)> process_of;
+        std::function<platform::ProcessId(GuestLink)> process_of;
         std::function<std::string(const std::string& name, const core::Uuid& id)> topic_name;
         /// True: new clients take turns on the nodes `other-1`, `other-2` and so on.
         std::function<bool()> must_share = [] { return false; };

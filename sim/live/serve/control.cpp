@@ -75,25 +75,27 @@ std::expected<std::string_view, std::string> command_of(const ordered_json& requ
 
 }  // namespace
 
-Control::Control(std::unique_ptr<ControlSocket> socket, Run& run)
-    : socket_(std::move(socket)),
-      run_(run),
-      groups_(std::make_unique<GroupWatch>(run)),
-      waits_(std::make_unique<ControlWaits>(run, *groups_)) {}
-
-Control::Control(std::unique_ptr<ControlSocket> socket, Server& server)
-    : Control(std::move(socket), server.run()) {
-    server_ = &server;
+Control::Control(Channels channels, Server& server)
+    : channels_(std::move(channels)),
+      run_(server.run()),
+      server_(server),
+      groups_(std::make_unique<GroupWatch>(run_)),
+      waits_(std::make_unique<ControlWaits>(run_, *groups_)) {
     if (run_.scenario().came.outside->has_earlier_data) groups_->load_offsets(server);
 }
 
 Control::~Control() = default;
 
-void Control::serve() {
-    for (const ControlLine& line : socket_->take()) take(line);
+bool Control::has_lost_input() {
+    return std::ranges::any_of(channels_, &platform::ControlChannel::has_ended);
 }
 
-void Control::take(const ControlLine& line) {
+void Control::serve() {
+    for (const auto& channel : channels_)
+        for (const platform::ControlLine& line : channel->take()) take(line);
+}
+
+void Control::take(const platform::ControlLine& line) {
     if (line.is_last) return waits_->forget(line.from);
     Question question{.from = line.from};
     auto parsed = parse_request(line.text);
@@ -110,9 +112,7 @@ void Control::take(const ControlLine& line) {
     if (*command == "checks") return respond(question, "\"report\": " + to_json(run_.report(), {}));
     if (*command == "read") return respond(question, read_records(run_, asked));
     if (*command == "offsets") return respond(question, offsets(asked));
-    if (*command == "write")
-        return respond(question, server_ != nullptr ? write_records(*server_, asked)
-                                                    : std::unexpected("this server cannot write"));
+    if (*command == "write") return respond(question, write_records(server_, asked));
     if (const auto added = waits_->add(question, asked); !added)
         respond(question, std::unexpected(added.error()));
     answer_waits();
@@ -125,7 +125,7 @@ Control::Result Control::act(const ordered_json& asked) {
     if (!is_timed) entry["at"] = "0s";
     const auto number = perform_act(run_, json_text(entry));
     if (!number) return std::unexpected(number.error());
-    if (server_ != nullptr) server_->tell_inputs();
+    server_.tell_inputs();
     return fmt::format("\"fault\": {}", *number);
 }
 
@@ -159,10 +159,11 @@ void Control::finish(const Report& report) {
 }
 
 void Control::respond(const Question& question, const Result& result) {
-    socket_->answer(question.from,
-                    fmt::format("{{\"ok\": {}{}{}, {}}}", result.has_value(),
-                                question.id.empty() ? "" : ", \"id\": ", question.id,
-                                result ? *result : "\"error\": " + json_text(result.error())));
+    for (const auto& channel : channels_)
+        channel->answer(question.from,
+                        fmt::format("{{\"ok\": {}{}{}, {}}}", result.has_value(),
+                                    question.id.empty() ? "" : ", \"id\": ", question.id,
+                                    result ? *result : "\"error\": " + json_text(result.error())));
 }
 
 }  // namespace brokerscope::sim

@@ -2,7 +2,7 @@
 // What programs that steer a server may ask for: one JSON object a line, each answered by one line.
 // docs/guides/real-clients.md describes the commands.
 
-#include "sim/live/serve/control_socket.h"
+#include "sim/platform/control_channel.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/run/run.h"
 
@@ -26,10 +26,14 @@ inline constexpr int control_version = 1;
 
 class Control final {
 public:
-    /// `run` outlives it. Without a server, `write` is refused.
-    Control(std::unique_ptr<ControlSocket> socket, Run& run);
-    Control(std::unique_ptr<ControlSocket> socket, Server& server);
+    using Channels = std::vector<std::unique_ptr<platform::ControlChannel>>;
+
+    /// `server` outlives it.
+    Control(Channels channels, Server& server);
     ~Control();
+
+    /// Has standard input ended, if it is one of the channels?
+    bool has_lost_input();
 
     /// Does what was asked since the last call.
     void serve();
@@ -47,14 +51,14 @@ public:
     using Result = std::expected<std::string, std::string>;
 
 private:
-    void take(const ControlLine& line);
+    void take(const platform::ControlLine& line);
     Result act(const nlohmann::ordered_json& asked);
     Result offsets(const nlohmann::ordered_json& asked) const;
     void respond(const Question& question, const Result& result);
 
-    std::unique_ptr<ControlSocket> socket_;
+    Channels channels_;
     Run& run_;
-    Server* server_ = nullptr;
+    Server& server_;
     std::unique_ptr<GroupWatch> groups_;
     std::unique_ptr<ControlWaits> waits_;
     std::vector<Question> enders_;

@@ -5,10 +5,8 @@
 #include "sim/world/node/world.h"
 
 #include <fmt/format.h>
-#include <sys/file.h>
 #include <nlohmann/json.hpp>
 
-#include <fcntl.h>
 #include <algorithm>
 #include <cstring>
 #include <fstream>
@@ -56,10 +54,10 @@ std::string mismatch(const std::filesystem::path& file, const nlohmann::json& wa
     return {};
 }
 
-/// File systems and version control leave the first two, and a killed first start the last.
+/// File systems and version control leave some of these, and a killed first start the others.
 bool is_incidental(const std::string& name) {
-    return name == "lost+found" || name == ".gitkeep" ||
-           name.starts_with(fmt::format("{}.", description_file));
+    return name == "lost+found" || name == ".gitkeep" || name == ".DS_Store" ||
+           name == platform::lock_file || name.starts_with(fmt::format("{}.", description_file));
 }
 
 }  // namespace
@@ -83,9 +81,8 @@ std::expected<void, std::string> DataFolder::claim(const scenario::Cluster& clus
         fs::permissions(path_, fs::perms::owner_all, error);
     else if (error)
         return std::unexpected("cannot create this folder: " + error.message());
-    lock_ = Descriptor(::open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!lock_ || ::access(path_.c_str(), W_OK) != 0 ||
-        ::flock(lock_.number(), LOCK_EX | LOCK_NB) != 0)
+    lock_ = platform::File::lock_folder(path_.generic_string(), false);
+    if (!lock_ || !platform::may_write(path_.generic_string()))
         return std::unexpected(
             errno == EWOULDBLOCK
                 ? "another server is using it. Stop that server, or use another folder"
@@ -96,12 +93,13 @@ std::expected<void, std::string> DataFolder::claim(const scenario::Cluster& clus
     const fs::path file = path_ / description_file;
     if (!fs::is_regular_file(file, error)) {
         for (const fs::directory_entry& entry : fs::directory_iterator(path_, error))
-            if (const std::string name = entry.path().filename(); !is_incidental(name))
+            if (const std::string name = entry.path().filename().generic_string();
+                !is_incidental(name))
                 return std::unexpected(
                     fmt::format("it is not a Brokerscope data folder: it contains {}, but no {}. "
                                 "Use an empty or new folder",
                                 name, description_file));
-        return write_whole_file(file, description_of(cluster).dump(1) + "\n");
+        return write_whole_file(file.generic_string(), description_of(cluster).dump(1) + "\n");
     }
     if (std::string why = mismatch(file, description_of(cluster)); !why.empty())
         return std::unexpected(std::move(why));

@@ -4,7 +4,7 @@
 //   brokerscope.json    the format number, and the cluster that the data belongs to
 //   broker-1/ …         each node's log directory, in Kafka's layout
 
-#include "sim/live/serve/descriptor.h"
+#include "sim/platform/files.h"
 #include "sim/scenario/scenario.h"
 
 #include <expected>
@@ -42,7 +42,7 @@ private:
 
     std::filesystem::path path_;
     Halt halt_;
-    Descriptor lock_;
+    platform::File lock_;
     bool is_used_ = false;
 };
 

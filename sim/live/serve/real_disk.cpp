@@ -2,11 +2,10 @@
 
 #include "core/base/assert.h"
 #include "sim/judge/trace/whole_file.h"
-#include "sim/live/serve/descriptor.h"
+#include "sim/platform/files.h"
 
 #include <fmt/format.h>
 
-#include <fcntl.h>
 #include <algorithm>
 #include <cstring>
 #include <fstream>
@@ -22,6 +21,8 @@ namespace {
 constexpr std::size_t open_files_max = 256;
 constexpr std::int64_t copy_bytes = 1 << 20;
 constexpr std::string_view wipes_file = ".wipes";
+
+using Mode = platform::File::Mode;
 
 class RealFile;
 
@@ -43,7 +44,9 @@ public:
         return count;
     }
     void set_wipes(std::int32_t count) override {
-        if (const auto done = write_whole_file(root_ / wipes_file, std::to_string(count)); !done)
+        if (const auto done =
+                write_whole_file((root_ / wipes_file).generic_string(), std::to_string(count));
+            !done)
             halt_(done.error());
     }
 
@@ -54,13 +57,16 @@ private:
         return node_ / fs::path(path).relative_path();
     }
     void require(bool is_done, const std::string& path) const {
-        if (!is_done) halt_(fmt::format("{}: {}", place_of(path).string(), std::strerror(errno)));
+        if (!is_done)
+            halt_(fmt::format("{}: {}", place_of(path).generic_string(), std::strerror(errno)));
         ASSERT(is_done, "halt ends the process");
     }
-    Descriptor open_descriptor(const std::string& path, int flags);
+    platform::File open_descriptor(const std::string& path, Mode mode);
     void remove_empty_parents(const std::string& path) const {
+        std::error_code ignored;
         for (fs::path at = place_of(path).parent_path();
-             at != root_ && at != node_ && ::rmdir(at.c_str()) == 0;)
+             at != root_ && at != node_ && fs::is_directory(fs::symlink_status(at, ignored)) &&
+             fs::remove(at, ignored);)
             at = at.parent_path();
     }
 
@@ -76,28 +82,21 @@ private:
 class RealFile final : public FileBacking, public std::enable_shared_from_this<RealFile> {
 public:
     RealFile(RealDisk& disk, std::string path)
-        : disk_(disk), path_(std::move(path)), file_(disk.open_descriptor(path_, O_CREAT)) {}
+        : disk_(disk), path_(std::move(path)), file_(disk.open_descriptor(path_, Mode::create)) {}
 
     void write(std::int64_t position, core::BytesView bytes) override {
-        while (!bytes.empty()) {
-            const ssize_t done = ::pwrite(descriptor(), bytes.data(), bytes.size(), position);
-            disk_.require(done > 0, path_);
-            bytes = bytes.subspan(static_cast<std::size_t>(done));
-            position += done;
-        }
+        disk_.require(descriptor().write(position, bytes), path_);
     }
     core::Bytes read(std::int64_t position, std::int64_t count) override {
         core::Bytes bytes(static_cast<std::size_t>(count));
         errno = ENODATA;  // if another program has shortened the file
-        disk_.require(::pread(descriptor(), bytes.data(), bytes.size(), position) == count, path_);
+        disk_.require(descriptor().read(position, bytes) == count, path_);
         return bytes;
     }
-    void resize(std::int64_t size) override {
-        disk_.require(::ftruncate(descriptor(), size) == 0, path_);
-    }
+    void resize(std::int64_t size) override { disk_.require(descriptor().resize(size), path_); }
     void restore(const std::string& path) override {
         RealFile copy(disk_, path);
-        const std::int64_t size = ::lseek(descriptor(), 0, SEEK_END);
+        const std::int64_t size = descriptor().size();
         for (std::int64_t at = 0; at < size; at += copy_bytes)
             copy.write(at, read(at, std::min(copy_bytes, size - at)));
         path_ = path;
@@ -108,26 +107,32 @@ public:
 private:
     friend RealDisk;
 
-    int descriptor() {
-        if (!file_) file_ = disk_.open_descriptor(path_, 0);
-        return file_.number();
+    /// Call it before the file loses its name.
+    void preserve() {
+        file_ = platform::File::preserve(disk_.place_of(path_).generic_string());
+        disk_.require(static_cast<bool>(file_), path_);
+    }
+    const platform::File& descriptor() {
+        if (!file_) file_ = disk_.open_descriptor(path_, Mode::existing);
+        return file_;
     }
 
     RealDisk& disk_;
     std::string path_;
-    Descriptor file_;
+    platform::File file_;
 };
 
-Descriptor RealDisk::open_descriptor(const std::string& path, int flags) {
+platform::File RealDisk::open_descriptor(const std::string& path, Mode mode) {
     if (++opened_ > open_files_max) {
-        for (const auto& [name, file] : named_) file->file_ = Descriptor();
+        for (const auto& [name, file] : named_) file->file_ = platform::File();
         opened_ = 0;
     }
     const fs::path place = place_of(path);
     std::error_code error;
-    if (flags == O_CREAT) fs::create_directories(place.parent_path(), error);
+    if (mode == Mode::create) fs::create_directories(place.parent_path(), error);
     errno = error.value();
-    Descriptor file(error ? -1 : ::open(place.c_str(), flags | O_RDWR | O_CLOEXEC, 0600));
+    platform::File file =
+        error ? platform::File() : platform::File::open(place.generic_string(), mode);
     require(static_cast<bool>(file), path);
     return file;
 }
@@ -140,7 +145,7 @@ std::map<std::string, std::int64_t> RealDisk::files() {
         for (fs::recursive_directory_iterator at(root_, error), end; !error && at != end;
              at.increment(error))
             if (at->is_regular_file(error) && at->path() != root_ / wipes_file)
-                sizes[mount_ / at->path().lexically_relative(root_)] =
+                sizes[(mount_ / at->path().lexically_relative(root_)).generic_string()] =
                     static_cast<std::int64_t>(at->file_size(error));
     errno = error.value();
     require(!error, mount_);
@@ -155,14 +160,14 @@ std::shared_ptr<FileBacking> RealDisk::open(const std::string& path) {
 }
 
 void RealDisk::remove(const std::string& path) {
-    named_.at(path)->descriptor();
+    named_.at(path)->preserve();
     named_.erase(path);
-    require(::unlink(place_of(path).c_str()) == 0, path);
+    require(platform::remove_file(place_of(path).generic_string().c_str()), path);
     remove_empty_parents(path);
 }
 
 void RealDisk::rename(const std::string& from, const std::string& to) {
-    if (const auto replaced = named_.extract(to)) replaced.mapped()->descriptor();
+    if (const auto replaced = named_.extract(to)) replaced.mapped()->preserve();
     std::vector<std::string> moved;
     if (named_.contains(from)) moved.push_back(from);
     for (auto at = named_.lower_bound(from + '/');
@@ -170,12 +175,14 @@ void RealDisk::rename(const std::string& from, const std::string& to) {
         moved.push_back(at->first);
     std::error_code ignored;
     fs::create_directories(place_of(to).parent_path(), ignored);
-    if (::rename(place_of(from).c_str(), place_of(to).c_str()) != 0) {
+    if (!named_.contains(from) && fs::is_directory(place_of(to), ignored) &&
+        !fs::remove(place_of(to), ignored)) {
         // A simulated disk merges two directories.
-        require(errno == ENOTEMPTY || errno == EEXIST, to);
         for (const std::string& path : moved) rename(path, to + path.substr(from.size()));
         return;
     }
+    for (const std::string& path : moved) named_.at(path)->file_ = platform::File();
+    require(platform::rename(place_of(from).generic_string(), place_of(to).generic_string()), to);
     for (const std::string& path : moved) {
         auto entry = named_.extract(path);
         entry.key() = entry.mapped()->path_ = to + path.substr(from.size());

@@ -2,7 +2,7 @@
 
 #include "core/protocol/message.h"
 #include "core/protocol/peer_identity.h"
-#include "sim/live/serve/socket_owner.h"
+#include "sim/platform/processes.h"
 
 #include <algorithm>
 #include <utility>
@@ -98,14 +98,14 @@ bool Switchboard::awaits_response(GuestLink link) const {
     return found != links_.end() && found->second.awaited;
 }
 
-pid_t Switchboard::process_of(GuestLink link) {
+platform::ProcessId Switchboard::process_of(GuestLink link) {
     if (const auto known = processes_.find(link); known != processes_.end()) return known->second;
-    std::vector<pid_t> likely;
+    std::vector<platform::ProcessId> likely;
     for (const auto& [other, process] : processes_)
         if (process != 0 && std::ranges::find(likely, process) == likely.end())
             likely.push_back(process);
     const auto [client_port, broker_port] = gateway_.ports_of(link);
-    return processes_[link] = socket_owner(client_port, broker_port, likely);
+    return processes_[link] = platform::socket_owner(client_port, broker_port, likely);
 }
 
 GuestLink Switchboard::send_own(std::size_t broker, core::Bytes request) {

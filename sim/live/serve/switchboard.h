@@ -4,9 +4,8 @@
 
 #include "sim/live/serve/client_names.h"
 #include "sim/live/serve/gateway.h"
+#include "sim/platform/system.h"
 #include "sim/run/run.h"
-
-#include <sys/types.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -40,7 +39,7 @@ public:
     /// Pre: the connection is open.
     std::size_t broker_of(GuestLink link) const { return links_.at(link).broker; }
     /// The process that has opened the connection; 0 if that cannot be found out.
-    pid_t process_of(GuestLink link);
+    platform::ProcessId process_of(GuestLink link);
 
     /// Sends a request of the server itself, on a new connection. End it with `close_own`.
     GuestLink send_own(std::size_t broker, core::Bytes request);
@@ -71,7 +70,7 @@ private:
     ClientNames names_;
     std::map<GuestLink, Link> links_;
     std::map<GuestLink, std::deque<GuestInput>> held_;  ///< in order; never an empty list
-    std::map<GuestLink, pid_t> processes_;
+    std::map<GuestLink, platform::ProcessId> processes_;
     std::int64_t next_own_link_ = first_own_link;
 };
 

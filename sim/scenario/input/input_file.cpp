@@ -16,8 +16,12 @@ void (*input_watcher)(const std::string&) = nullptr;
 std::expected<std::string, std::string> read_host_file(const std::string& path,
                                                        std::size_t bytes_max) {
     constexpr std::size_t piece_bytes = std::size_t{64} << 10;
-    const auto close = [](std::FILE* open) { (void)std::fclose(open); };
-    const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
+    const auto close = [](std::FILE* open) {
+        if (open != stdin) (void)std::fclose(open);
+    };
+    std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
+    if (!file && path == "/dev/stdin") file.reset(stdin);  // not every system has this file
+
     if (!file) return std::unexpected(std::generic_category().message(errno));
     std::string bytes;
     while (bytes.size() < bytes_max && std::feof(file.get()) == 0) {

@@ -12,4 +12,5 @@ brokerscope_library(sim/tell/export
     SOURCES dot.cpp dump.cpp film.cpp html.cpp jsonl.cpp pcap.cpp sqlite.cpp svg.cpp xml_text.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp
     DEPENDS sim/tell/scene sim/tell/stage sim/events sim/judge/trace core/trace core/record core/base
+            sim/platform
     LIBRARIES fmt::fmt SQLite::SQLite3)

@@ -6,9 +6,6 @@
 #include <fmt/format.h>
 #include <sqlite3.h>
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
@@ -19,9 +16,9 @@ namespace {
 
 /// SQLite's own search order. /var/tmp comes before /tmp, which is often held in memory.
 std::string temporary_folder() {
-    const char* const folders[] = {std::getenv("TMPDIR"), "/var/tmp", "/tmp"};
+    const char* const folders[] = {std::getenv("TMPDIR"), "/var/tmp", "/tmp", std::getenv("TEMP")};
     for (const char* folder : folders)
-        if (folder != nullptr && access(folder, W_OK | X_OK) == 0) return folder;
+        if (folder != nullptr && platform::may_write(std::string(folder) + "/.")) return folder;
     return ".";
 }
 
@@ -81,16 +78,15 @@ void SqliteExport::insert(sqlite3_stmt* statement, const Values&... values) {
 }
 
 void SqliteExport::open() {
-    std::string path = folder_ + "/brokerscope-XXXXXX";
-    file_ = mkostemp(path.data(), O_CLOEXEC);
-    if (file_ < 0) return fail(std::strerror(errno));
+    file_ = platform::File::temporary(folder_ + "/brokerscope-");
+    if (!file_) return fail(std::strerror(errno));
     sqlite3* database = nullptr;
-    check(sqlite3_open_v2(path.c_str(), &database, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
-                          nullptr));
+    check(sqlite3_open_v2(file_.temporary_name().c_str(), &database,
+                          SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, nullptr));
     database_.reset(database);
     // Without a journal, SQLite does not need the file's name again.
     run("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF");
-    unlink(path.c_str());
+    file_.drop_name();
 }
 
 SqliteExport::SqliteExport() : folder_(temporary_folder()) {
@@ -103,9 +99,7 @@ SqliteExport::SqliteExport() : folder_(temporary_folder()) {
     figure_ = prepare("INSERT OR REPLACE INTO figures VALUES (?, ?, ?, ?)");
 }
 
-SqliteExport::~SqliteExport() {
-    if (file_ >= 0) close(file_);
-}
+SqliteExport::~SqliteExport() = default;
 
 void SqliteExport::add_figure(core::Instant time, std::string_view node, std::string_view name,
                               std::int64_t value) {
@@ -127,10 +121,10 @@ std::expected<void, std::string> SqliteExport::write_to(const ByteSink& out) {
     if (database_) run("COMMIT");
     database_.reset();
     core::Bytes piece(std::size_t{1} << 20);
-    for (off_t position = 0; good();) {
-        const ssize_t count = pread(file_, piece.data(), piece.size(), position);
+    for (std::int64_t position = 0; good();) {
+        const std::int64_t count = file_.read(position, piece);
         if (count < 0) {
-            if (errno != EINTR) fail(std::strerror(errno));
+            fail(std::strerror(errno));
             continue;
         }
         if (count == 0 || !out(core::BytesView(piece).first(static_cast<std::size_t>(count))))

@@ -11,6 +11,7 @@
 #include "core/base/time.h"
 #include "sim/judge/trace/trace_file.h"
 #include "sim/judge/trace/trace_store.h"
+#include "sim/platform/files.h"
 
 #include <cstdint>
 #include <expected>
@@ -62,9 +63,9 @@ private:
     template <class... Values>
     void insert(sqlite3_stmt* statement, const Values&... values);
 
-    std::string folder_;  ///< of the temporary file
-    int file_ = -1;       ///< its descriptor, for reading it back
-    std::string error_;   ///< the first one
+    std::string folder_;   ///< of the temporary file
+    platform::File file_;  ///<  for reading it back
+    std::string error_;    ///< the first one
     bool ran_out_of_memory_ = false;
     std::unique_ptr<sqlite3, Close> database_;
     Statement figure_;

@@ -1,6 +1,6 @@
 #include "sim/teach/lesson/challenge/exploration.h"
 
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 #include "sim/run/run.h"
 #include "sim/scenario/writer.h"
 #include "sim/teach/lesson/challenge/acts_done.h"

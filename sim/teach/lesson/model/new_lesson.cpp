@@ -13,7 +13,7 @@ namespace {
 /// Letters, digits and dashes, as ids have them.
 std::string id_of(const std::string& path) {
     std::string id;
-    for (const char c : std::filesystem::path(path).stem().string()) {
+    for (const char c : std::filesystem::path(path).stem().generic_string()) {
         const auto letter = static_cast<unsigned char>(c);
         if (std::isalnum(letter) != 0)
             id += static_cast<char>(std::tolower(letter));

@@ -37,7 +37,7 @@ public:
     std::vector<std::string> add(const std::string& path) {
         std::error_code error;
         if (fs::is_directory(path, error)) {
-            const std::string course = (fs::path(path) / "course.yaml").string();
+            const std::string course = (fs::path(path) / "course.yaml").generic_string();
             fs::exists(course, error) ? add_course(course) : add_folder(path);
         } else if (const auto text = text_of_file(path); !text) {
             complain(
@@ -91,8 +91,9 @@ private:
             if (is_yaml(entry.path())) files.push_back(entry.path());
         std::ranges::sort(files);
         for (const fs::path& file : files)
-            if (const auto text = text_of_file(file.string()); text && may_have(*text, "lesson"))
-                add_file(file.string(), *text);
+            if (const auto text = text_of_file(file.generic_string());
+                text && may_have(*text, "lesson"))
+                add_file(file.generic_string(), *text);
     }
 
     void add_course(const std::string& path) {

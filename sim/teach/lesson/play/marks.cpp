@@ -12,7 +12,7 @@ namespace brokerscope::sim::lesson {
 
 Mark mark_of(const Progress& progress, std::string_view path) {
     Mark mark{.name = progress.name};
-    if (mark.name.empty()) mark.name = std::filesystem::path(path).stem().string();
+    if (mark.name.empty()) mark.name = std::filesystem::path(path).stem().generic_string();
     for (const auto& [id, lesson] : progress.lessons) {
         if (lesson.finished) ++mark.finished;
         for (const StepRecord& step : lesson.steps) {

@@ -67,11 +67,12 @@ std::map<std::string, std::string> course_files(const Library& library, Site& si
     std::map<std::string, std::string> files;
     std::map<std::string, std::string> bundle{{"course/course.yaml", course_file(library.course)}};
     const std::filesystem::path root = library_folder();
-    for (const LibraryEntry& entry : list_library(root.string()))
-        bundle["library/" + std::filesystem::path(entry.path).lexically_relative(root).string()] =
+    for (const LibraryEntry& entry : list_library(root.generic_string()))
+        bundle["library/" +
+               std::filesystem::path(entry.path).lexically_relative(root).generic_string()] =
             published_text(entry.path);
     for (const std::string name : {"glossary.yaml", "search.yaml"})
-        if (const auto text = text_of_file((root / name).string()))
+        if (const auto text = text_of_file((root / name).generic_string()))
             bundle["library/" + name] = *text;
     std::map<std::string, std::size_t> own;
     for (const Module& module : library.course.modules)
@@ -115,7 +116,7 @@ std::string web_app_folder() {
     if (const char* named = std::getenv("BROKERSCOPE_WEB")) return holds_app(named) ? named : "";
     const auto prefix = std::filesystem::path(program_folder()).parent_path();
     for (const auto& folder : {prefix / "share/brokerscope/web", prefix.parent_path() / "web/app"})
-        if (holds_app(folder)) return folder.string();
+        if (holds_app(folder)) return folder.generic_string();
     return {};
 }
 
@@ -124,9 +125,10 @@ std::map<std::string, std::string> live_site_files(const Library& library, const
     std::map<std::string, std::string> files = course_files(library, site);
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(app, error)) {
-        const auto bytes = read_input_file(entry.path().string());
-        if (!bytes) site.errors.push_back(fmt::format("{}: cannot be read", entry.path().string()));
-        files[entry.path().filename().string()] = bytes.value_or("");
+        const auto bytes = read_input_file(entry.path().generic_string());
+        if (!bytes)
+            site.errors.push_back(fmt::format("{}: cannot be read", entry.path().generic_string()));
+        files[entry.path().filename().generic_string()] = bytes.value_or("");
     }
     if (error) site.errors.push_back(fmt::format("{}: {}", app, error.message()));
     prepare_offline_copy(files);
@@ -143,7 +145,7 @@ Site write_live_site(const Library& library, const std::string& app, const std::
             fmt::format("{}: cannot create the folder: {}", folder, error.message()));
     const auto put = [&](const std::string& name, const std::string& bytes) {
         if (!site.errors.empty()) return;
-        const std::string path = (std::filesystem::path(folder) / name).string();
+        const std::string path = (std::filesystem::path(folder) / name).generic_string();
         if (const auto written = write_whole_file(path, bytes); !written)
             site.errors.push_back(written.error());
         site.bytes += bytes.size();

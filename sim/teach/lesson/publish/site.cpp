@@ -55,7 +55,7 @@ public:
 
 private:
     void put(const std::string& name, const std::string& page) {
-        const std::string path = (std::filesystem::path(folder_) / name).string();
+        const std::string path = (std::filesystem::path(folder_) / name).generic_string();
         if (const auto written = write_whole_file(path, page); !written)
             site_.errors.push_back(written.error());
         site_.bytes += page.size();

@@ -1,4 +1,4 @@
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 
 #include "core/base/assert.h"
 

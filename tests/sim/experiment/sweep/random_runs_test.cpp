@@ -1,8 +1,8 @@
 // How much the random scenarios test. BROKERSCOPE_THOROUGH=1 uses a large sample.
 
 #include "sim/experiment/generate/ordinary_scenario.h"
-#include "sim/experiment/sweep/crew.h"
 #include "sim/experiment/sweep/sweep.h"
+#include "sim/platform/crew.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "tests/support/paths.h"

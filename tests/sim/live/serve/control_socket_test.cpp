@@ -1,6 +1,6 @@
 // The control socket and clients that close early, in one direction or in both.
 
-#include "sim/live/serve/control_socket.h"
+#include "sim/platform/control_channel.h"
 #include "tests/support/shell.h"
 
 #include <gtest/gtest.h>
@@ -49,18 +49,19 @@ protected:
         return text;
     }
     /// Waits until the server has taken `count` lines.
-    std::vector<ControlLine> take_lines(std::size_t count) {
-        std::vector<ControlLine> lines;
+    std::vector<platform::ControlLine> take_lines(std::size_t count) {
+        std::vector<platform::ControlLine> lines;
         for (int i = 0; i < 30'000 && lines.size() < count; ++i) {
             std::this_thread::sleep_for(std::chrono::milliseconds(1));
-            for (ControlLine& line : server_->take()) lines.push_back(std::move(line));
+            for (platform::ControlLine& line : server_->take()) lines.push_back(std::move(line));
         }
         return lines;
     }
 
     test::TemporaryFolder folder_;
     std::string path_ = folder_.path() + "/control";
-    std::unique_ptr<ControlSocket> server_ = ControlSocket::open(path_, "hello", [] {}).value();
+    std::unique_ptr<platform::ControlChannel> server_ =
+        platform::open_control_socket(path_, "hello", [] {}).value();
     int client_ = -1;
 };
 
@@ -68,7 +69,7 @@ TEST_F(ControlSocketTest, a_client_that_stops_sending_gets_every_response) {
     connect_client();
     send_text("first\n\nlast, without a line feed");
     shutdown(client_, SHUT_WR);
-    const std::vector<ControlLine> lines = take_lines(2);
+    const std::vector<platform::ControlLine> lines = take_lines(2);
     ASSERT_EQ(lines.size(), 2u);
     EXPECT_EQ(lines[0].text, "first");
     EXPECT_EQ(lines[1].text, "last, without a line feed");
@@ -83,7 +84,7 @@ TEST_F(ControlSocketTest, a_client_that_disconnects_is_released_and_its_request_
         connect_client();
         send_text("request\n");
         close_client();
-        const std::vector<ControlLine> lines = take_lines(2);
+        const std::vector<platform::ControlLine> lines = take_lines(2);
         ASSERT_EQ(lines.size(), 2u);
         EXPECT_EQ(lines[0].text, "request");
         EXPECT_TRUE(lines[1].is_last);

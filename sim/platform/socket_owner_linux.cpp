@@ -1,4 +1,4 @@
-#include "sim/live/serve/socket_owner.h"
+#include "sim/platform/unix.h"
 
 #include <fmt/format.h>
 #include <linux/inet_diag.h>
@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <fstream>
 #include <functional>
@@ -17,7 +16,7 @@
 #include <string>
 #include <utility>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::platform {
 
 namespace {
 
@@ -89,19 +88,6 @@ bool has_descriptor(pid_t process, const std::string& target) {
 
 }  // namespace
 
-std::vector<pid_t> running_processes() {
-    std::vector<pid_t> processes;
-    std::error_code error;
-    for (std::filesystem::directory_iterator entry("/proc", error), end; !error && entry != end;
-         entry.increment(error)) {
-        const std::string name = entry->path().filename().string();
-        pid_t process = 0;
-        if (std::from_chars(name.data(), name.data() + name.size(), process).ec == std::errc{})
-            processes.push_back(process);
-    }
-    return processes;
-}
-
 pid_t socket_owner(std::uint16_t client_port, std::uint16_t server_port,
                    const std::vector<pid_t>& likely) {
     const std::string name = client_port == 0 ? "" : socket_name(client_port, server_port);
@@ -115,4 +101,4 @@ pid_t socket_owner(std::uint16_t client_port, std::uint16_t server_port,
     return 0;
 }
 
-}  // namespace brokerscope::sim
+}  // namespace brokerscope::sim::platform

@@ -1,6 +1,6 @@
 // A real directory answers as the simulated disk does, and a log leaves the same files on both.
 
-#include "core/posix/posix_storage.h"
+#include "sim/app/bench/real_storage.h"
 #include "core/log/log.h"
 #include "core/record/builder.h"
 #include "tests/support/disk_env.h"
@@ -13,14 +13,14 @@
 namespace brokerscope::core {
 namespace {
 
-class PosixStorageTest : public testing::Test {
+class RealStorageTest : public testing::Test {
 protected:
-    PosixStorageTest() {
+    RealStorageTest() {
         std::string name = (std::filesystem::temp_directory_path() / "storage-XXXXXX").string();
         EXPECT_NE(mkdtemp(name.data()), nullptr);
         root_ = name;
     }
-    ~PosixStorageTest() override { std::filesystem::remove_all(root_); }
+    ~RealStorageTest() override { std::filesystem::remove_all(root_); }
 
     std::string content(const std::string& path) const {
         std::ifstream file(root_ / path, std::ios::binary);
@@ -64,8 +64,8 @@ std::string act(Storage& storage, RandomStream& random) {
     return written + cut + std::string(as_text(*read)) + told((*file)->sync()) + told(file);
 }
 
-TEST_F(PosixStorageTest, answers_as_the_simulated_disk) {
-    PosixStorage real(root_);
+TEST_F(RealStorageTest, answers_as_the_simulated_disk) {
+    sim::RealStorage real(root_);
     // A real directory must exist before a file moves there; the simulated one knows only files.
     for (const char* path : {"a/0", "b/c/0"})
         ASSERT_EQ(told(real.open(path, OpenMode::create_new)),
@@ -98,8 +98,8 @@ private:
     Env& rest_;
 };
 
-TEST_F(PosixStorageTest, a_log_leaves_the_same_files_as_on_the_simulated_disk) {
-    PosixStorage real(root_);
+TEST_F(RealStorageTest, a_log_leaves_the_same_files_as_on_the_simulated_disk) {
+    sim::RealStorage real(root_);
     RealProcess process(real, *machine_.env);
     const auto fill = [](Env& env) {
         LogOptions options{.partition = {"orders", 0}};

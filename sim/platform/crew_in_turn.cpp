@@ -1,6 +1,6 @@
-// The crew of a system without processes, such as a browser: the caller does every piece itself.
+// The crew of a system without fork: the caller does every piece itself.
 
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 
 namespace brokerscope::sim {
 

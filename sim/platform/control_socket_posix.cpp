@@ -1,4 +1,4 @@
-#include "sim/live/serve/control_socket.h"
+#include "sim/platform/control_channel.h"
 
 #include "core/base/printable.h"
 
@@ -24,27 +24,26 @@
 #include <thread>
 #include <utility>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::platform {
 
 namespace asio = boost::asio;
 using Protocol = asio::local::stream_protocol;
 using boost::system::error_code;
 
 namespace {
-constexpr std::size_t line_max = 16 << 20;
+
 constexpr std::chrono::milliseconds accept_retry_delay{100};
 /// How long a server that is exiting waits for clients to read their last responses.
 constexpr std::chrono::seconds linger_max{2};
-}  // namespace
 
-class ControlSocket::Impl {
+class ControlSocket final : public ControlChannel {
 public:
-    Impl(std::string path, std::string greeting, std::function<void()> wake)
+    ControlSocket(std::string path, std::string greeting, std::function<void()> wake)
         : path_(std::move(path)), greeting_(std::move(greeting)), wake_(std::move(wake)) {}
-    ~Impl() { stop(); }
+    ~ControlSocket() override { stop(); }
 
     std::expected<void, std::string> listen();
-    void answer(std::int64_t to, std::string line) {
+    void answer(std::int64_t to, std::string line) override {
         asio::post(io_, [this, to, line = std::move(line)]() mutable {
             const auto client = clients_.find(to);
             if (client == clients_.end()) return;
@@ -53,8 +52,10 @@ public:
         });
     }
 
-    std::mutex mutex_;
-    std::vector<ControlLine> lines_;
+    std::vector<ControlLine> take() override {
+        const std::lock_guard lock(mutex_);
+        return std::exchange(lines_, {});
+    }
 
 private:
     /// The two directions end separately. A client that has stopped sending still gets its
@@ -83,6 +84,8 @@ private:
     void tell(ControlLine line);
     void stop();
 
+    std::mutex mutex_;  ///< for `lines_`
+    std::vector<ControlLine> lines_;
     std::string path_;
     std::string greeting_;
     std::function<void()> wake_;
@@ -94,7 +97,7 @@ private:
     std::thread thread_;
 };
 
-std::expected<void, std::string> ControlSocket::Impl::listen() {
+std::expected<void, std::string> ControlSocket::listen() {
     const auto fail = [&](const std::string& why) {
         return std::unexpected(fmt::format("{}: {}", core::printable(path_), why));
     };
@@ -127,7 +130,7 @@ std::expected<void, std::string> ControlSocket::Impl::listen() {
     return {};
 }
 
-void ControlSocket::Impl::stop() {
+void ControlSocket::stop() {
     if (!thread_.joinable()) return;
     // The last answer still leaves.
     asio::post(io_, [this] { acceptor_.close(); });
@@ -146,7 +149,7 @@ void ControlSocket::Impl::stop() {
     unlink(path_.c_str());
 }
 
-void ControlSocket::Impl::accept() {
+void ControlSocket::accept() {
     acceptor_.async_accept([this](const error_code& error, Protocol::socket socket) {
         if (!acceptor_.is_open()) return;
         if (error) {
@@ -163,9 +166,9 @@ void ControlSocket::Impl::accept() {
     });
 }
 
-void ControlSocket::Impl::read(const Pointer& client) {
-    asio::async_read_until(client->socket, asio::dynamic_buffer(client->input, line_max), '\n',
-                           [this, client](const error_code& error, std::size_t size) {
+void ControlSocket::read(const Pointer& client) {
+    asio::async_read_until(client->socket, asio::dynamic_buffer(client->input, control_line_max),
+                           '\n', [this, client](const error_code& error, std::size_t size) {
                                if (error) return end_input(client);
                                take_line(*client, size);
                                read(client);
@@ -173,7 +176,7 @@ void ControlSocket::Impl::read(const Pointer& client) {
 }
 
 /// Passes on the first `size` bytes of the input as a request, unless they are blank.
-void ControlSocket::Impl::take_line(Client& client, std::size_t size) {
+void ControlSocket::take_line(Client& client, std::size_t size) {
     std::string line = client.input.substr(0, size);
     client.input.erase(0, size);
     if (line.find_first_not_of(" \t\r\n") == std::string::npos) return;
@@ -182,7 +185,7 @@ void ControlSocket::Impl::take_line(Client& client, std::size_t size) {
     tell({.from = client.number, .text = std::move(line)});
 }
 
-void ControlSocket::Impl::end_input(const Pointer& client) {
+void ControlSocket::end_input(const Pointer& client) {
     // The rest is a last line without a line feed, or the start of a line that is too long.
     take_line(*client, client->input.size());
     client->is_input_closed = true;
@@ -194,13 +197,13 @@ void ControlSocket::Impl::end_input(const Pointer& client) {
     close_if_done(client);
 }
 
-void ControlSocket::Impl::write(const Pointer& client, std::string line) {
+void ControlSocket::write(const Pointer& client, std::string line) {
     if (client->is_output_closed) return;
     client->unread.push_back(std::move(line) + "\n");
     if (client->unread.size() == 1) write_first(client);
 }
 
-void ControlSocket::Impl::write_first(const Pointer& client) {
+void ControlSocket::write_first(const Pointer& client) {
     asio::async_write(client->socket, asio::buffer(client->unread.front()),
                       [this, client](const error_code& error, std::size_t) {
                           client->unread.pop_front();
@@ -211,7 +214,7 @@ void ControlSocket::Impl::write_first(const Pointer& client) {
                       });
 }
 
-void ControlSocket::Impl::close_if_done(const Pointer& client) {
+void ControlSocket::close_if_done(const Pointer& client) {
     const bool is_served = client->pending_requests == 0 && client->unread.empty();
     if (!client->is_input_closed || !(is_served || client->is_output_closed)) return;
     if (clients_.erase(client->number) == 0) return;
@@ -220,7 +223,7 @@ void ControlSocket::Impl::close_if_done(const Pointer& client) {
     tell({.from = client->number, .is_last = true});
 }
 
-void ControlSocket::Impl::tell(ControlLine line) {
+void ControlSocket::tell(ControlLine line) {
     {
         const std::lock_guard lock(mutex_);
         lines_.push_back(std::move(line));
@@ -228,24 +231,14 @@ void ControlSocket::Impl::tell(ControlLine line) {
     wake_();
 }
 
-ControlSocket::ControlSocket(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-ControlSocket::~ControlSocket() = default;
+}  // namespace
 
-std::expected<std::unique_ptr<ControlSocket>, std::string> ControlSocket::open(
+std::expected<std::unique_ptr<ControlChannel>, std::string> open_control_socket(
     const std::string& path, std::string greeting, std::function<void()> wake) {
-    auto impl = std::make_unique<Impl>(path, std::move(greeting), std::move(wake));
-    if (const auto listening = impl->listen(); !listening)
+    auto socket = std::make_unique<ControlSocket>(path, std::move(greeting), std::move(wake));
+    if (const auto listening = socket->listen(); !listening)
         return std::unexpected(listening.error());
-    return std::unique_ptr<ControlSocket>(new ControlSocket(std::move(impl)));
+    return socket;
 }
 
-std::vector<ControlLine> ControlSocket::take() {
-    const std::lock_guard lock(impl_->mutex_);
-    return std::exchange(impl_->lines_, {});
-}
-
-void ControlSocket::answer(std::int64_t to, std::string line) {
-    impl_->answer(to, std::move(line));
-}
-
-}  // namespace brokerscope::sim
+}  // namespace brokerscope::sim::platform

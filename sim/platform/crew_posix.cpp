@@ -1,14 +1,13 @@
-#include "sim/experiment/sweep/crew.h"
+#include "sim/platform/crew.h"
 
 #include "core/base/assert.h"
+#include "sim/platform/unix.h"
 
 #include <fmt/format.h>
 
 #include <fcntl.h>
 #include <poll.h>
-#include <sched.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -125,7 +124,7 @@ public:
                                         "cannot start a worker process");
             }
             constexpr int tick_ms = 200;
-            const int ready = ::poll(waiting.data(), waiting.size(), tick_ms);
+            const int ready = ::poll(waiting.data(), static_cast<nfds_t>(waiting.size()), tick_ms);
             if (ready <= 0 && !on_done(nullptr)) return;
             for (std::size_t i = 0; ready > 0 && i < waiting.size(); ++i)
                 if (waiting[i].revents != 0 && !listen(who[i], on_done)) return;
@@ -147,7 +146,7 @@ private:
     /// Returns false if the system has no process or file descriptor left.
     bool hire(std::size_t i) {
         int ends[2];
-        if (::pipe2(ends, O_CLOEXEC) != 0) {
+        if (::pipe(ends) != 0) {
             hire_error_ = errno;
             return false;
         }
@@ -187,7 +186,7 @@ private:
         // Ctrl-C is for the one that keeps the books; without it there is nothing to do. Nobody
         // wants hundreds of core files.
         std::signal(SIGINT, SIG_IGN);
-        ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+        platform::die_with_parent();
         const rlimit no_core{0, 0};
         ::setrlimit(RLIMIT_CORE, &no_core);
         if (const int nowhere = ::open("/dev/null", O_WRONLY); nowhere >= 0) {
@@ -270,10 +269,6 @@ void do_apart(std::uint64_t pieces, int workers,
 
 bool workers_are_copies() { return true; }
 
-int workers_of_this_machine() {
-    cpu_set_t set;
-    if (::sched_getaffinity(0, sizeof set, &set) != 0) return 1;
-    return std::max(1, CPU_COUNT(&set));
-}
+int workers_of_this_machine() { return platform::usable_cores(); }
 
 }  // namespace brokerscope::sim

@@ -35,7 +35,8 @@ void do_apart(std::uint64_t pieces, int workers,
 /// How many workers can run at the same time on this machine.
 int workers_of_this_machine();
 
-/// False in a browser, which cannot fork: there, what `work` changes stays changed for the caller.
+/// False in a browser and on Windows, which cannot fork: there, what `work` changes stays changed
+/// for the caller.
 bool workers_are_copies();
 
 }  // namespace brokerscope::sim
