@@ -5,7 +5,7 @@ modules:
   - id: first-look
     title: {en: First look, zh: 初识}
     question: {en: "What happens between sending a record and processing it?", zh: 从“发出”到“办完”，中间发生了什么？}
-    lessons: [life-of-a-record, from-outside]
+    lessons: [life-of-a-record, from-outside, answer-now]
   - id: concepts
     title: {en: Concepts, zh: 概念}
     question: {en: "How do topics, partitions and consumer groups work?", zh: 主题、分区和消费者组是怎么工作的？}
@@ -15,25 +15,30 @@ modules:
     question: {en: "Why did records arrive out of order?", zh: 为什么收到的顺序变了？}
     lessons: [order-by-key, one-line-for-all, the-overtaker, many-hands]
     further: [the-topic-grew]
+    labs: [lab-reorder]
   - id: duplicates
     title: {en: Duplicates, zh: 消息重复}
     question: {en: "Why did a record arrive twice?", zh: 为什么会收到两次？}
     lessons: [once-or-twice, crash-before-commit, look-before-you-write, the-sleeper, shuffle]
     further: [an-error-came-back, a-new-life, not-the-leader, as-documented, the-first-of-five, up-to-here, always-busy, one-more-handful, the-late-note, a-week-later, a-quiet-month, who-are-you]
+    labs: [lab-charge-twice, lab-once-and-in-order, lab-restless-group]
   - id: loss
     title: {en: Message loss, zh: 消息丢失}
     question: {en: "Why was an acknowledged record lost?", zh: 明明说写入成功，怎么还是丢了？}
     lessons: [when-is-it-safe, nobody-read-the-answer, commit-first, store-then-ack, two-systems, the-cleaner-was-faster]
     further: [no-answer-wanted, a-planned-move, who-says-done, two-workers, from-now-on, is-it-still-there, same-name, the-wrong-letter]
+    labs: [lab-lose-two, lab-wrong-totals]
   - id: copies
     title: {en: Replication and fault tolerance, zh: 副本与容错}
     question: {en: "When brokers fail, which records survive, and can producers still write?", zh: 什么能保住，还能不能写？}
     lessons: [who-is-in-sync, all-gone, what-the-controller-does]
     further: [electing-a-controller, moving-a-partition, reading-from-a-follower, two-copies-or-three, the-last-one, a-good-word, read-on]
+    labs: [lab-keep-every-order, lab-slow-writes, lab-no-quorum]
   - id: transactions
     title: {en: Exactly-once, zh: 精确一次}
     question: {en: "What do transactions guarantee, and what are their limits?", zh: 事务保证什么，保证到哪里为止？}
     lessons: [all-or-none, read-work-write, the-second-email]
+    labs: [lab-one-invoice]
   - id: disk
     title: {en: Persistence, zh: 持久化}
     question: {en: "Why does Kafka store records on disk, and when are they durable?", zh: 为什么放在磁盘上，放在那里安全吗？}
@@ -47,8 +52,87 @@ modules:
   - id: use
     title: {en: Use cases, zh: 用在哪里}
     question: {en: "What do you gain by putting a queue between two services?", zh: 中间放一个队列，好在哪里？}
-    lessons: [answer-now, one-more-reader, the-rush, clear-the-backlog, the-full-buffer, the-poison, try-again-later]
+    lessons: [one-more-reader, the-rush, clear-the-backlog, the-full-buffer, the-poison, try-again-later]
   - id: judging
     title: {en: Test your own application, zh: 测试你的程序}
     question: {en: "Does your application lose or duplicate records?", zh: 那你自己的程序呢？会丢吗，会重复吗？}
     lessons: [your-own-client]
+tracks:
+  - id: taste
+    title: {en: "A first taste", zh: "快速体验"}
+    summary: {en: "One reordering, one duplicate and one loss.", zh: "一次乱序、一次重复、一次丢失。"}
+    challenges: false
+    modules:
+      - id: three-failures
+        title: {en: "Three failures", zh: "三种故障"}
+        question: {en: "What can go wrong between sending a record and processing it?", zh: "从发出消息到处理完，可能出什么错？"}
+        lessons: [order-by-key, crash-before-commit, commit-first]
+  - id: class
+    title: {en: "One class", zh: "一堂课"}
+    summary: {en: "Why a queue, how it fails, and why Kafka is fast. The labs are homework.", zh: "为什么用队列、它怎样出错、Kafka 为什么快。实验留作作业。"}
+    modules:
+      - id: why
+        title: {en: "Why a queue", zh: "为什么用队列"}
+        question: {en: "What do you gain by putting a queue between two services?", zh: "中间放一个队列，好在哪里？"}
+        lessons: [answer-now]
+        discuss: {en: "Which steps of an app that you use could happen later? Which could not?", zh: "你常用的应用里，哪些步骤可以稍后再做？哪些不行？"}
+        discuss.minutes: 4
+      - id: concepts
+        title: {en: "Topics, partitions and groups", zh: "主题、分区与消费者组"}
+        question: {en: "Where is a record stored, and who reads it?", zh: "消息存在哪里，由谁来读？"}
+        lessons: [where-does-it-live, life-of-a-record, who-reads-what]
+        discuss: {en: "A group of four consumers falls behind on four partitions. What can you do?", zh: "四个消费者读四个分区，还是跟不上。该怎么办？"}
+        discuss.minutes: 4
+      - id: loss
+        title: {en: "Message loss", zh: "消息丢失"}
+        question: {en: "Why was an acknowledged record lost?", zh: "明明说写入成功，怎么还是丢了？"}
+        lessons: [when-is-it-safe]
+        labs: [lab-lose-two, lab-keep-every-order]
+        discuss: {en: "For which data would you accept acks=1? How would you notice a loss?", zh: "什么样的数据可以接受 acks=1？丢了又怎么发现？"}
+        discuss.minutes: 5
+      - id: duplicates
+        title: {en: "Duplicates", zh: "消息重复"}
+        question: {en: "Why did a record arrive twice?", zh: "为什么会收到两次？"}
+        lessons: [once-or-twice, crash-before-commit]
+        labs: [lab-charge-twice, lab-wrong-totals]
+        discuss: {en: "The producer is idempotent. Why can a customer still be charged twice?", zh: "生产者已经幂等，顾客为什么仍可能被扣两次款？"}
+        discuss.minutes: 5
+      - id: order
+        title: {en: "Ordering", zh: "有序性"}
+        question: {en: "Why did records arrive out of order?", zh: "为什么收到的顺序变了？"}
+        lessons: [order-by-key, the-overtaker]
+        labs: [lab-reorder]
+        discuss: {en: "Which key would you choose for transfers between two bank accounts?", zh: "两个银行账户之间的转账，该用什么作键？"}
+        discuss.minutes: 4
+      - id: speed
+        title: {en: "Why Kafka is fast", zh: "Kafka 为什么快"}
+        question: {en: "Which techniques matter most?", zh: "哪些手段最重要？"}
+        lessons: [one-at-a-time]
+        discuss: {en: "Which of these techniques trade latency or durability for throughput?", zh: "这些手段里，哪些是用延迟或持久性换吞吐量？"}
+        discuss.minutes: 6
+  - id: full
+    title: {en: "The full course", zh: "完整课程"}
+    summary: {en: "Every module, with its optional lessons and labs.", zh: "全部模块，含选学课和实验。"}
+  - id: on-call
+    title: {en: "On call", zh: "值班"}
+    summary: {en: "From an alert to its cause, for engineers who run Kafka.", zh: "写给运维 Kafka 的工程师：从告警找到原因。"}
+    modules:
+      - id: basics
+        title: {en: "Refresher", zh: "温习"}
+        question: {en: "What do the numbers on a dashboard mean?", zh: "监控面板上的数字是什么意思？"}
+        lessons: [life-of-a-record, who-reads-what, four-offsets]
+      - id: brokers
+        title: {en: "A broker is down", zh: "Broker 宕机了"}
+        question: {en: "Can producers still write, and is anything lost?", zh: "还能写吗？丢东西了吗？"}
+        lessons: [when-is-it-safe, who-is-in-sync, all-gone, what-the-controller-does, no-space-left]
+        labs: [lab-slow-writes, lab-no-quorum, lab-keep-every-order]
+      - id: groups
+        title: {en: "A group keeps rebalancing", zh: "消费者组不停地重平衡"}
+        question: {en: "Why do members leave?", zh: "成员为什么离开？"}
+        lessons: [crash-before-commit, shuffle, always-busy]
+        labs: [lab-restless-group]
+      - id: lag
+        title: {en: "Lag is growing", zh: "积压在增长"}
+        question: {en: "How do you catch up before records expire?", zh: "怎样在消息过期之前赶上？"}
+        lessons: [the-poison, clear-the-backlog, the-cleaner-was-faster]
+        labs: [lab-wrong-totals]

@@ -12,6 +12,7 @@ from pathlib import Path
 from changes import LintError, changes_since
 from clang_tidy import ClangTidy
 from languages import check_new_files
+from other_systems import aim_at, system_of
 
 # Files that existed in this release are checked only where they change.
 RELEASE = "7c202b3"
@@ -39,8 +40,13 @@ def main() -> int:
         changes = [one for one in changes_since(options.base) if not one.path.startswith(FROZEN)]
         new = [change.path for change in changes if change.is_new]
         failed = [] if options.analyze else check_new_files(new, deadline)
-        tidy = ClangTidy(options.build, options.cache, deadline, options.analyze)
-        findings = tidy.run([change for change in changes if change.path.endswith((".h", ".cpp"))])
+        sources = [change for change in changes if change.path.endswith((".h", ".cpp"))]
+        findings = []
+        for system in sorted({"", *(system_of(change.path) for change in sources)}):
+            tidy = ClangTidy(options.build, options.cache, deadline, options.analyze)
+            if system:
+                aim_at(tidy, system)
+            findings += tidy.run([one for one in sources if system_of(one.path) == system])
     except LintError as error:
         print(f"lint: {error}", file=sys.stderr)
         return 1

@@ -19,6 +19,7 @@ sed -i 's/engine[.]mjs/engine.js/' "$app/worker.js"
 cp "$build/bin/engine.mjs" "$app/engine.js"
 zstd -19 --long=24 --quiet --stdout "$build/bin/engine.wasm" >"$app/engine.bin"
 cp "$tools/web-node/node_modules/fzstd/esm/index.mjs" "$app/fzstd.js"
+cp "$tools/web-node/node_modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"
 cp gui/web/index.html gui/web/style.css "$app"
 cp .packaging/brokerscope.svg "$app/icon.svg"
 
@@ -34,7 +35,7 @@ done
 # The site contains these libraries, so it carries their licenses.
 emscripten=("$tools"/emscripten/lib/emscripten-*)
 tail --lines=+1 LICENSE gui/fonts/*.LICENSE.txt "$tools"/web-sources/*/debian/copyright \
-    "$tools/web-node/node_modules/fzstd/LICENSE" \
+    "$tools"/web-node/node_modules/{fzstd/LICENSE,gifenc/LICENSE.md} \
     "${emscripten[0]}"/{LICENSE,system/lib/libc/musl/COPYRIGHT,system/lib/libcxx/LICENSE.TXT} \
     /usr/share/doc/{nlohmann-json3-dev,libboost-dev}/copyright >"$app/licenses.txt"
 

@@ -65,6 +65,12 @@ void MainWindow::addOwnCommands() {
         connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::saveAnswers);
         dialog->open();
     };
+    add(file, u"studentId"_s, {"Student ID…", "学号…"}, {}, [this] {
+        lesson_->askForStudent([this] {
+            if (lesson_->player() != nullptr && lesson_->player()->lesson().lab)
+                lesson_->readAgain();
+        });
+    });
     add(file, u"saveAnswers"_s, {"Save your answers…", "保存你的答案…"}, {}, hand_in);
     const auto begin_lesson = [this] {
         // By its ID if the course has it. Otherwise, opening the file adds it to the course.

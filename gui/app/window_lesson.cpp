@@ -150,6 +150,7 @@ void MainWindow::showStartPage() {
         start_page_ = new StartPage(workspace_, lesson_->library(), lesson_->progress(), this);
         connect(start_page_, &StartPage::lessonWanted, this, &MainWindow::openLesson);
         connect(start_page_, &StartPage::scenarioWanted, this, &MainWindow::openScenario);
+        connect(start_page_, &StartPage::trackWanted, lesson_, &LessonPanel::chooseTrack);
         connect(start_page_, &StartPage::worldWanted, this, &MainWindow::showWorld);
         connect(start_page_, &StartPage::turned, this, &MainWindow::showPage);
         pages_->addWidget(start_page_);

@@ -77,8 +77,15 @@ void MainWindow::addPageCommands() {
         {.enabled = [this] { return open() && !workspace_.recording().was_served(); },
          .line_before = true});
     add(file, u"share"_s, {"Share link…", "分享链接…"}, {},
-        [this] { shareDialog(workspace_, sandbox()->linkFragment(), this)->open(); },
-        {.enabled = [this] { return sandbox() != nullptr; }});
+        [this] {
+            const auto* player = lesson_->player();
+            const QString fragment = sandbox() != nullptr
+                                         ? sandbox()->linkFragment()
+                                         : u"#lesson=%1&step=%2"_s.arg(toQt(player->lesson().id))
+                                               .arg(player->pictured_step() + 1);
+            shareDialog(workspace_, fragment, this)->open();
+        },
+        {.enabled = [this] { return sandbox() != nullptr || lesson_->player() != nullptr; }});
     const auto save = [this] {
         sandbox() != nullptr ? sandbox()->press("button:save") : acting_->askWhereToSave();
     };

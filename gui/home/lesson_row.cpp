@@ -2,6 +2,7 @@
 
 #include "gui/engine/text.h"
 #include "gui/widgets/style.h"
+#include "sim/teach/lesson/model/tracks.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -11,9 +12,9 @@ namespace brokerscope::gui {
 using sim::lesson::Lesson;
 using sim::lesson::Module;
 
-std::vector<const Lesson*> inOrder(const sim::lesson::Library& library) {
+std::vector<const Lesson*> inOrder(const sim::lesson::Library& library, std::string_view track) {
     std::vector<const Lesson*> lessons;
-    for (const Module& module : library.course.modules)
+    for (const Module& module : modules_of(library.course, track))
         for (const std::string& id : module.lessons)
             if (const Lesson* lesson = library.find(id)) lessons.push_back(lesson);
     return lessons;
@@ -28,7 +29,8 @@ LessonSign::State stateOf(const Lesson& lesson, const sim::lesson::Progress& pro
 
 QString minutesOf(const Lesson& lesson, const Workspace& workspace) {
     const QString number = QString::number(lesson.minutes);
-    return number + workspace.say({" min", " 分钟"});
+    return (lesson.lab ? workspace.say({"Lab · ", "实验 · "}) : QString()) + number +
+           workspace.say({" min", " 分钟"});
 }
 
 namespace {

@@ -12,7 +12,8 @@
 namespace brokerscope::gui {
 
 /// The lessons of the course that are there, in its order.
-std::vector<const sim::lesson::Lesson*> inOrder(const sim::lesson::Library& library);
+std::vector<const sim::lesson::Lesson*> inOrder(const sim::lesson::Library& library,
+                                                std::string_view track);
 
 LessonSign::State stateOf(const sim::lesson::Lesson& lesson, const sim::lesson::Progress& progress);
 

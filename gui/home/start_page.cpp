@@ -25,7 +25,6 @@ namespace brokerscope::gui {
 namespace {
 
 using sim::lesson::Lesson;
-using sim::lesson::Module;
 
 constexpr int column_width_max = 960;
 
@@ -117,7 +116,7 @@ void StartPage::rebuild() {
 }
 
 const Lesson* StartPage::nextLesson() const {
-    const std::vector<const Lesson*> lessons = inOrder(library_);
+    const std::vector<const Lesson*> lessons = inOrder(library_, progress_.track);
     const auto open = std::ranges::find_if(
         lessons, [&](const Lesson* lesson) { return !progress_.finished(lesson->id); });
     if (open != lessons.end()) return *open;
@@ -134,7 +133,7 @@ QWidget* StartPage::makeCourseDoor() {
                      "一条由短课组成的路。每课先问你会发生什么，再演示给你看。"}),
                 {}, door),
         "lead"));
-    const std::vector<const Lesson*> lessons = inOrder(library_);
+    const std::vector<const Lesson*> lessons = inOrder(library_, progress_.track);
     const auto done = std::ranges::count_if(
         lessons, [&](const Lesson* lesson) { return progress_.finished(lesson->id); });
     column->addWidget(
@@ -167,7 +166,8 @@ QWidget* StartPage::makeCourseDoor() {
                 [this, id = toQt(next->id)] { Q_EMIT lessonWanted(id); });
         column->addWidget(go);
     }
-    auto* path = new QPushButton(workspace_.say({"All lessons", "整条学习路径"}), door);
+    auto* path =
+        new QPushButton(workspace_.say({"Tracks, lessons and labs", "学习路线、课程与实验"}), door);
     path->setObjectName(QStringLiteral("door-course"));
     path->setProperty("kind", QStringLiteral("path"));
     path->setAutoDefault(true);
@@ -257,29 +257,8 @@ QWidget* StartPage::makeCourse() {
     top->addStretch();
     column->addLayout(top);
 
-    const Lesson* next = nextLesson();
-    int number = 0;
-    for (const Module& module : library_.course.modules) {
-        std::vector<const Lesson*> lessons;
-        for (const auto* ids : {&module.lessons, &module.further})
-            for (const std::string& id : *ids)
-                if (const Lesson* lesson = library_.find(id)) lessons.push_back(lesson);
-        ++number;
-        if (lessons.empty()) continue;
-        column->addSpacing(2 * grid);
-        column->addWidget(wrapped(
-            QString::number(number) + QStringLiteral("  ") + toQt(module.title.in(language)),
-            QStringLiteral("quiet"), inside));
-        column->addWidget(
-            wrapped(toQt(module.question.in(language)), QStringLiteral("heading"), inside));
-        for (const Lesson* lesson : lessons) {
-            const bool is_next = lesson == next && !progress_.finished(lesson->id);
-            auto* row = lessonRow(*lesson, stateOf(*lesson, progress_), is_next, workspace_);
-            connect(row, &QPushButton::clicked, this,
-                    [this, id = toQt(lesson->id)] { Q_EMIT lessonWanted(id); });
-            column->addWidget(row);
-        }
-    }
+    column->addWidget(makeTracks());
+    column->addWidget(makeModules());
     column->addStretch();
     return scrolled(inside);
 }

@@ -46,6 +46,7 @@ Q_SIGNALS:
     /// Back to what is open.
     void worldWanted();
     void lessonWanted(const QString& lesson);
+    void trackWanted(const QString& track);
     /// `variant` empty: the story itself. `paused`: it opens at its beginning and waits.
     void scenarioWanted(const QString& scenario, const QString& variant, bool paused);
 
@@ -60,6 +61,10 @@ private:
     QWidget* makeCourseDoor();
     QWidget* makeLibraryDoor();
     QWidget* makeCourse();
+    // course_list.cpp
+    QWidget* makeTracks();
+    QWidget* makeModules();
+    QWidget* makeRows(const std::vector<std::string>& ids);
     void turnTo(Page page);
     bool walk(int key);
 

@@ -21,8 +21,8 @@ namespace {
 
 constexpr Bilingual how_to_act{
     "Choose a moment with the timeline or the ← and → keys. Then pick a fault above the stage, and "
-    "click its target. Press N if it cannot be done.",
-    "用时间线或 ← 和 → 键选好时刻，在舞台上方选一种故障，再点击目标。认为做不到就按 N。"};
+    "click its target.",
+    "用时间线或 ← 和 → 键选好时刻，在舞台上方选一种故障，再点击目标。"};
 
 QString coloured(const QString& text, QColor colour) {
     return QStringLiteral("<span style=\"color:%1\"><b>%2</b></span>").arg(colour.name(), text);
@@ -101,11 +101,16 @@ void LessonView::showChallenge(const Screen& screen, const LessonNote& note) {
     settings_->show(
         screen.phase == Phase::trying ? screen.choices : std::vector<sim::lesson::SettingChoice>(),
         screen.chosen, screen.acts_max);
-    if (!screen.tries) return;
+    if (!screen.tries && screen.new_terms.empty()) return;
     const std::string searching = fromQt(note.exploring);
     const std::string& language = workspace_.language();
-    setText(side_, html(sim::lesson::challenge_lines(screen, how_to_act.in(language),
-                                                     exploring ? &searching : nullptr, language)));
+    setText(side_,
+            html(sim::lesson::challenge_lines(
+                screen,
+                fromQt(say(how_to_act) + (screen.is_lab ? QString()
+                                                        : say({" Press N if it cannot be done.",
+                                                               "认为做不到就按 N。"}))),
+                exploring ? &searching : nullptr, language)));
 }
 
 void LessonView::showEnd(const Screen& screen) {
@@ -156,7 +161,7 @@ void LessonView::showButtons(const Screen& screen, const LessonNote& note) {
         screen.may_say_impossible && !exploring);
     set(back_, say({"Back", "返回"}), screen.can_go_back);
     set(course_, say({"Course", "课程目录"}), over);
-    set(practise_, say({"Practice with new numbers", "换一组数据再练"}), over);
+    set(practise_, say({"Practice with new numbers", "换一组数据再练"}), over && !screen.is_lab);
     set(next_, say({"Next lesson", "下一课"}), over && !note.next_title.isEmpty());
     next_->setToolTip(literalToolTip(note.next_title));
     Bilingual on{"Next", "继续"};

@@ -14,6 +14,7 @@
 
 #include <fmt/format.h>
 
+#include <QInputDialog>
 #include <algorithm>
 #include <utility>
 
@@ -154,6 +155,32 @@ void LessonPanel::saveProgress() {
     progress_failure_shown_ = !saved;
 }
 
+void LessonPanel::chooseTrack(const QString& id) {
+    progress_.track = fromQt(id);
+    saveProgress();
+    Q_EMIT progressChanged();
+}
+
+void LessonPanel::askForStudent(const std::function<void()>& then) {
+    auto* dialog = new QInputDialog(window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(workspace_.say({"Student ID", "学号"}));
+    dialog->setLabelText(
+        workspace_.say({"Your student ID selects your variant of each lab.\nA lab counts only for "
+                        "the ID with which you did it.",
+                        "学号用来选定每个实验的变体。\n实验只对做实验时所用的学号有效。"}));
+    dialog->setOkButtonText(workspace_.say({"OK", "确定"}));
+    dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
+    dialog->setTextValue(toQt(progress_.student));
+    connect(dialog, &QInputDialog::textValueSelected, this, [this, then](const QString& id) {
+        progress_.student = fromQt(id.trimmed());
+        saveProgress();
+        Q_EMIT progressChanged();
+        then();
+    });
+    dialog->open();
+}
+
 void LessonPanel::eraseProgress() {
     progress_ = {};
     QFile::remove(progressFile());
@@ -175,17 +202,19 @@ void LessonPanel::open(const std::string& name) {
         return;
     }
     const lesson::Lesson* wanted = *found;
+    if (wanted->lab && progress_.student.empty())
+        return askForStudent([this, name] { open(name); });
     close();
     name_ = name;
     practising_ = false;
     progress_failure_shown_ = false;
-    prepare([one = *wanted](const JobControl& control) {
+    prepare([one = lesson::as_taken(*wanted, library_, progress_)](const JobControl& control) {
         return lesson::prepare(one, {}, control.asker());
     });
 }
 
 void LessonPanel::practise() {
-    if (!player_) return;
+    if (!player_ || player_->lesson().lab) return;
     if (!practising_) finished_ = player_->shared();
     const std::uint64_t round = ++round_;
     close();
@@ -216,7 +245,7 @@ void LessonPanel::onPrepared(const std::shared_ptr<const lesson::PreparedLesson>
     player_ = &controller_->player();
     last_.clear();
     workspace_.setRevealsAll(false);
-    const lesson::Lesson* next = library().next(prepared->lesson.id);
+    const lesson::Lesson* next = library().next(prepared->lesson.id, progress_.track);
     note_.next_title = next == nullptr ? QString() : toQt(next->title.in(workspace_.language()));
     Q_EMIT opened(toQt(prepared->lesson.id));
     controller_->update();
@@ -286,7 +315,9 @@ bool LessonPanel::press(LessonKey key, int digit) {
         case LessonAct::none: return false;
         case LessonAct::on: done = player_->go_on(); break;
         case LessonAct::give: done = giveAnswer(); break;
-        case LessonAct::reveal: done = giveAnswer() || player_->pass(); break;
+        case LessonAct::reveal:
+            done = giveAnswer() || (!player_->lesson().lab && player_->pass());
+            break;
         case LessonAct::solve:
             if (controller_->show_solution()) return true;
             done = player_->pass() || player_->go_on();
@@ -320,7 +351,7 @@ bool LessonPanel::giveAnswer() {
 
 void LessonPanel::beginNext() {
     if (!player_) return;
-    if (const lesson::Lesson* next = library().next(player_->lesson().id))
+    if (const lesson::Lesson* next = library().next(player_->lesson().id, progress_.track))
         Q_EMIT nextWanted(toQt(next->id));
 }
 
@@ -387,7 +418,7 @@ void LessonPanel::refresh() {
     }
     const lesson::Screen screen =
         lesson::screen_of(*player_, library().glossary, workspace_.language());
-    if (const lesson::Lesson* next = library().next(player_->lesson().id))
+    if (const lesson::Lesson* next = library().next(player_->lesson().id, progress_.track))
         note_.next_title = toQt(next->title.in(workspace_.language()));
     note_.hands = hands(player_->step());
     note_.practising = practising_;

@@ -44,6 +44,9 @@ public:
     const QString& own() const { return own_; }
     const lesson::Progress& progress() const { return progress_; }
     void eraseProgress();
+    void chooseTrack(const QString& id);
+    /// Calls `then` unless the student cancels.
+    void askForStudent(const std::function<void()>& then);
 
     /// Prepares the lesson on the engine's thread; `opened` or `failed` follows. `name`: its id, or
     /// a file with one in it.

@@ -21,9 +21,10 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
     QLabel* about = plainLabel(
         dialog,
         workspace.say(
-            {"The link holds this whole sandbox, and nothing is uploaded. It opens on any site "
+            {"The link holds a whole sandbox or names a lesson step, and nothing is uploaded. It "
+             "opens on any site "
              "that was made with “brokerscope lesson site”. Without a site, save a file instead.",
-             "链接包含整个沙盒，不会上传任何内容。"
+             "链接包含整个沙盒或指向课程的一步，不会上传任何内容。"
              "用 brokerscope lesson site 生成的网站都能打开它。"
              "没有网站时，请改为保存文件。"}));
     about->setWordWrap(true);
@@ -39,6 +40,9 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
         workspace.say({"Enter the site's address first.", "请先输入网站地址。"}));
     auto* copy = new QPushButton(workspace.say({"Copy link", "复制链接"}), dialog);
     copy->setDefault(true);
+    auto* embed = new QPushButton(
+        workspace.say({"Copy embed code for slides", "复制幻灯片嵌入代码"}), dialog);
+    embed->setObjectName(u"shareEmbed"_s);
     const auto update = [=] {
         const QUrl url = QUrl::fromUserInput(site->text());
         copy->setEnabled(url.isValid() && url.scheme().startsWith(u"http"_s));
@@ -46,12 +50,20 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
                           ? url.toString(QUrl::RemoveFragment | QUrl::FullyEncoded) + fragment
                           : QString());
         link->setCursorPosition(0);
+        embed->setEnabled(copy->isEnabled());
     };
     QObject::connect(site, &QLineEdit::textChanged, dialog, update);
-    QObject::connect(copy, &QPushButton::clicked, dialog, [=, &workspace] {
+    const auto finish = [=, &workspace](const QString& text) {
         workspace.settings().set(key, site->text());
-        QGuiApplication::clipboard()->setText(link->text());
+        QGuiApplication::clipboard()->setText(text);
         dialog->accept();
+    };
+    QObject::connect(copy, &QPushButton::clicked, dialog, [=] { finish(link->text()); });
+    QObject::connect(embed, &QPushButton::clicked, dialog, [=, &workspace] {
+        QUrl url(link->text());
+        url.setQuery(toQt("embed&lang=" + workspace.language()));
+        finish(uR"(<iframe src="%1" width="960" height="540" title="Brokerscope"></iframe>)"_s.arg(
+            url.toString(QUrl::FullyEncoded).toHtmlEscaped()));
     });
     update();
     auto* rows = new QFormLayout(dialog);
@@ -60,6 +72,7 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
     rows->addRow(workspace.say({"Site", "网站"}), site);
     rows->addRow(workspace.say({"Link", "链接"}), link);
     rows->addRow(copy);
+    rows->addRow(embed);
     dialog->resize(70 * grid, dialog->heightForWidth(70 * grid));
     return dialog;
 }

@@ -1,5 +1,6 @@
 #pragma once
-// Shows the link that opens a sandbox in the web app, on a site that the user names.
+// Shows the link that opens a sandbox or a lesson step in the web app, on a site that the user
+// names.
 
 #include "gui/engine/workspace.h"
 

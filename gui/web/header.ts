@@ -10,6 +10,7 @@ export interface HeaderCommands {
   /** Undefined: this page has nothing to share but its address. */
   share?: () => void
   savePicture?: () => void
+  forSlides?: () => void
   ofPage: HTMLElement[]
   lookChanged(): void
 }
@@ -29,6 +30,7 @@ export function showHeader(
     button(say('Open…', '打开…'), commands.open, 'flat'),
     ...commands.ofPage,
     commands.savePicture && button(say('Save picture', '保存图片'), commands.savePicture, 'flat'),
+    commands.forSlides && button(say('For slides…', '用于幻灯片…'), commands.forSlides, 'flat'),
     button(isDark ? say('Light', '浅色') : say('Dark', '深色'),
       switchTo('theme', isDark ? 'light' : 'dark'), 'flat'),
     button(say('中文', 'English'), switchTo('language', say('zh', 'en')), 'flat'),

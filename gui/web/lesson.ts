@@ -4,13 +4,14 @@
 import { sandboxButton, showSaving } from './actions.js'
 import type { App } from './app.js'
 import type { Page } from './page.js'
-import { notify } from './dialogs.js'
+import { askForText, notify } from './dialogs.js'
 import { button, choice, fill, h } from './dom.js'
 import { figures, lines, words } from './lesson_text.js'
 import { fragmentOf } from './links.js'
 import { answersKey, say, store } from './preferences.js'
 import type { Lesson, Place, State } from './protocol.js'
 import { Stage } from './stage.js'
+import { describeStudent } from './student.js'
 
 export class LessonPage implements Page {
   readonly element: HTMLElement
@@ -56,6 +57,7 @@ export class LessonPage implements Page {
   }
 
   private take({ lesson, place, answers }: State): void {
+    if (lesson?.student === '' && place && !this.lesson) this.askForId(place)
     if (lesson) this.show(lesson)
     if (place) void fragmentOf(place).then(fragment => {
       if (this.element.isConnected) history.replaceState(null, '', fragment)
@@ -65,6 +67,12 @@ export class LessonPage implements Page {
     notify(say(
       'This browser does not store your answers. Save them on the course page before you leave.',
       '此浏览器不保存你的答案。离开前请在课程页面保存。'))
+  }
+
+  private askForId(place: Place): void {
+    const label = say('Your student ID, which selects your variant of each lab', '你的学号（用来选定每个实验的变体）')
+    askForText(label, '', student => void describeStudent(this.app, { student })
+      .then(() => this.app.go(place)).catch(this.app.report))
   }
 
   private show(lesson: Lesson): void {
@@ -104,11 +112,13 @@ export class LessonPage implements Page {
     if (matchMedia('(pointer: fine)').matches) this.number.focus({ preventScroll: true })
   }
 
-  private showBar({ title, step, steps, phase }: Lesson): void {
+  private showBar({ title, step, steps, phase, student }: Lesson): void {
     document.title = `${title} · Brokerscope`
     fill(this.heading,
       h('h1', '', title),
-      h('span', 'quiet', phase === 'finished'
+      h('span', 'quiet', student !== undefined
+        ? student || say('No student ID', '未填学号')
+        : phase === 'finished'
         ? say('Finished', '已完成')
         : say(`Step ${step + 1} of ${steps}`, `第 ${step + 1} / ${steps} 步`)),
       h('span', 'dots',
@@ -180,9 +190,9 @@ export class LessonPage implements Page {
         back, hint,
         lesson.attempts > 0 && button(say('Start over', '从头再试'), this.send('restart')),
         button(say('Skip', '跳过'), this.send('skip')),
-        button(say('It cannot be done', '这做不到'), this.send('impossible'))]
+        !lesson.isLab && button(say('It cannot be done', '这做不到'), this.send('impossible'))]
       case 'finished': return [
-        back, button(say('Practice with new numbers', '换一组数据再练'), this.send('practice')),
+        back, !lesson.isLab && button(say('Practice with new numbers', '换一组数据再练'), this.send('practice')),
         next ? primary(say('Next lesson', '下一课'), () => void this.app.go({ lesson: next.id }))
           : primary(say('Course', '课程目录'), () => { location.hash = 'course' })]
     }

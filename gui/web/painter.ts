@@ -104,10 +104,9 @@ function paintLabel(context: Context, label: Label): void {
 }
 
 /** Sizes the canvas to the panes, and paints them. */
-export function paint(canvas: HTMLCanvasElement, panes: Pane[]): void {
+export function paint(canvas: HTMLCanvasElement, panes: Pane[], density = devicePixelRatio): void {
   const width = Math.round(Math.max(1, ...panes.map(pane => pane.x + pane.width * pane.scale)))
   const height = Math.round(Math.max(1, ...panes.map(pane => pane.y + pane.height * pane.scale)))
-  const density = devicePixelRatio
   const [across, down] = [Math.round(width * density), Math.round(height * density)]
   if (canvas.width !== across || canvas.height !== down) {
     Object.assign(canvas, { width: across, height: down })

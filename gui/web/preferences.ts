@@ -22,12 +22,13 @@ export function store(key: string, value: string): boolean {
 export const answersKey = 'brokerscope'
 
 const prefers = (query: string) => matchMedia(`(prefers-${query})`).matches
-const language = new URLSearchParams(location.search).get('lang') ??
-  stored('brokerscope.language') ?? navigator.language
+const query = new URLSearchParams(location.search)
+const language = query.get('lang') ?? stored('brokerscope.language') ?? navigator.language
 
 export const look = {
   language: language.startsWith('zh') ? 'zh' : 'en',
-  theme: stored('brokerscope.theme') ?? (prefers('color-scheme: dark') ? 'dark' : 'light'),
+  isSlide: query.has('embed'),
+  theme: query.get('theme') ?? stored('brokerscope.theme') ?? (prefers('color-scheme: dark') ? 'dark' : 'light'),
   reducesMotion: prefers('reduced-motion: reduce'),
 }
 

@@ -68,6 +68,9 @@ export interface Lesson {
   settings: { name: string, values: string[], chosen: number, isEnabled: boolean }[]
   figures: { name: string, first: string, second: string, factor: string }[]
   ending: { title: string, runs: Runs }[]
+  isLab: boolean
+  /** In a lab, the ID that has selected its variant. */
+  student?: string
   takesActions: boolean
   attempts: number
   isBeingJudged: boolean
@@ -138,12 +141,30 @@ export interface LessonCard {
   title: string
   question: string
   minutes: number
-  isOptional: boolean
+  isLab: boolean
   isFinished: boolean
 }
 
+export interface Track { id: string, title: string, summary: string, minutes: number, isChosen: boolean }
+
+export interface Module {
+  title: string
+  question: string
+  lessons: LessonCard[]
+  further: LessonCard[]
+  labs: LessonCard[]
+  discuss: string
+  /** Minutes since the start of the track. */
+  from: number
+  to: number
+}
+
 export interface Course {
-  modules: { title: string, question: string, lessons: LessonCard[] }[]
+  tracks: Track[]
+  /** Of the chosen track. */
+  modules: Module[]
+  all: LessonCard[]
+  student: string
   name: string
 }
 

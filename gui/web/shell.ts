@@ -5,7 +5,8 @@ import { showActions, showChoices, showTargets } from './actions.js'
 import type { App } from './app.js'
 import type { Page } from './page.js'
 import { auditPage } from './audit.js'
-import { coursePage, glossaryPage, libraryPage } from './catalog.js'
+import { glossaryPage, libraryPage } from './catalog.js'
+import { coursePage } from './course.js'
 import { askForText, closeDialog, ProgressBox, showDialog, showError } from './dialogs.js'
 import { h } from './dom.js'
 import { acceptDrops, checkSize, chooseFiles, saveFile } from './files.js'
@@ -18,6 +19,7 @@ import type { DroppedFile, Place, Question, Reply, Request } from './protocol.js
 import { Interrupted, type Remote } from './remote.js'
 import { RunPage } from './run.js'
 import { sandboxPage } from './sandbox.js'
+import { showSlideOptions, slidePage } from './slides.js'
 
 const listPages = new Map<string, [Tab, (app: App) => Page | Promise<Page>]>([
   ['#course', ['course', coursePage]], ['#glossary', ['course', glossaryPage]],
@@ -29,7 +31,7 @@ const quickCommands = new Set(['time', 'button:back', 'button:forward', 'next', 
 const keepingMilliseconds = 2000
 
 export class Shell implements App {
-  private readonly header = h('header')
+  private readonly header = h('header', { hidden: look.isSlide })
   private readonly progress = new ProgressBox(() => this.remote.restart())
   private page?: Page
   private fragment = '#sandbox'
@@ -107,7 +109,7 @@ export class Shell implements App {
   }
 
   private async notePlace(): Promise<void> {
-    if (!this.page?.stage) return
+    if (!this.page?.stage || look.isSlide) return // a slide never becomes the user's own sandbox
     const place = await this.remote.call<Place>({ do: 'place' }).catch(() => undefined)
     if (!place || !this.page.stage) return
     const isChange = Boolean(revisionOf(this.place)) && revisionOf(place) !== revisionOf(this.place)
@@ -170,7 +172,8 @@ export class Shell implements App {
   private showPlace(place: Place, question?: Question): void {
     this.place = place
     document.title = 'Brokerscope'
-    if (revisionOf(place)) this.show(sandboxPage(this, place.continues), 'sandbox')
+    if (look.isSlide) this.show(slidePage(this, place), 'course')
+    else if (revisionOf(place)) this.show(sandboxPage(this, place.continues), 'sandbox')
     else if (place.lesson) this.show(new LessonPage(this), 'course')
     else this.show(new RunPage(this, place, question), 'library')
   }
@@ -185,6 +188,7 @@ export class Shell implements App {
         .then(place => this.share(place)).catch(this.report)),
       savePicture: page.stage && (() => page.stage?.picture.canvas.toBlob(
         blob => blob && saveFile('brokerscope.png', blob))),
+      forSlides: page.stage && (() => void showSlideOptions(this).catch(this.report)),
       ofPage: page.commands ?? [],
       lookChanged: () => {
         this.page?.stage?.stop()
@@ -195,7 +199,7 @@ export class Shell implements App {
     }, page.heading)
     this.header.after(page.element)
     page.element.tabIndex = -1
-    page.element.focus()
+    if (!look.isSlide) page.element.focus() // the deck keeps its keys
     page.stage?.start()
   }
 

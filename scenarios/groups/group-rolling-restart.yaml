@@ -10,7 +10,7 @@ summary:
   zh: 怎样滚动重启消费者，又不让全组停下来？滚动发布新版本，一次重启一个成员。每一次离开、每一次加入都要重新分配分区，全组都得停下来。给成员起个固定的名字，只要很快回来，就没有人会被打扰。
 group: groups
 teaches: [consumer-group, rebalance, static-membership]
-source: [KIP-345, KIP-429]
+source: [KIP-345, KIP-429, KIP-848]
 cluster:
   brokers: 3
   config: {min.insync.replicas: 2}
@@ -39,10 +39,14 @@ variants:
     title: {en: "Cooperative rebalancing", zh: 只有换手的分区停下来}
     set: {'clients.billing.consumer."partition.assignment.strategy"': cooperative-sticky}
     expect: {acked: 500, rebalances: ">= 7", dup-effect: 0, lost-effect: 0}
+  - name: consumer-protocol
+    title: {en: "The consumer protocol (KIP-848)", zh: "消费者协议（KIP-848）"}
+    set: {clients.billing.consumer: {group.id: billing, auto.offset.reset: earliest, group.protocol: consumer}}
+    expect: {acked: 500, dup-effect: 0, lost-effect: 0}
 lesson:
   id: shuffle
   title: {en: Rolling restarts and rebalances, zh: 滚动重启与重平衡}
-  minutes: 7
+  minutes: 8
   needs: [who-reads-what]
   terms: [consumer-group, partition, rebalance, generation, session-timeout, static-membership]
   show: {views: [ownership], nodes: [billing-1, billing-2, billing-3], metrics: [rebalances]}
@@ -153,6 +157,21 @@ lesson:
       debrief:
         en: "Static membership avoids a rebalance only if the member returns before its session times out."
         zh: 名字只帮得了及时回来的。离开太久，座位照样没了。
+    - compare: consumer-protocol
+      show: {views: [ownership]}
+      pace: express
+      look: [processed, dup-effect]
+      ask: {en: "Kafka 4.0 has a new group protocol (KIP-848), in which the broker assigns the partitions. Who stops when a member leaves?", zh: "Kafka 4.0 的新消费者组协议（KIP-848）由 Broker 分配分区。有成员离开时谁会停下？"}
+      answers:
+        - text: {en: "Every member, until all have rejoined", zh: "所有成员，直到全部重新加入"}
+          why: {en: "This protocol has no round that all members must join.", zh: "这个协议没有需要全体成员参加的回合。"}
+        - text: {en: "No other member: only the freed partitions wait", zh: "其他成员都不停，只有空出的分区在等"}
+          right: true
+        - text: {en: "The group leader, to compute the assignment", zh: "组长，因为它要计算分配方案"}
+          why: {en: "There is no group leader. The coordinator computes the assignment.", zh: "这里没有组长，分配方案由协调者计算。"}
+      hints:
+        - {en: "Each member learns its assignment from its own heartbeat response.", zh: "每个成员从自己的心跳响应里得知分配结果。"}
+      reveal: {en: "No other member. With group.protocol=consumer, each gets its new partitions in a heartbeat response, and keeps consuming its old ones.", zh: "其他成员都不停。group.protocol=consumer 时，新分区随心跳响应送到，原有分区照常消费。"}
   takeaway:
     en: "Joining or leaving triggers a rebalance. Cooperative rebalancing pauses only partitions that move; static members can restart without one."
     zh: "成员加入或离开都会触发重平衡。协作式重平衡只暂停要换手的分区；静态成员短暂重启不触发重平衡。"

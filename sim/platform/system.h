@@ -43,6 +43,8 @@ int usable_cores();
 /// The CPU time of this process, and that of the workers that have exited.
 std::int64_t cpu_ns();
 std::int64_t workers_cpu_ns();
+/// Of the calling thread alone.
+std::int64_t thread_cpu_ns();
 /// A shell's limit is too low for a thousand connections.
 void allow_many_open_files();
 

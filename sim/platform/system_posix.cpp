@@ -91,6 +91,12 @@ std::int64_t cpu_ns() {
     return std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
 }
 
+std::int64_t thread_cpu_ns() {
+    timespec now{};
+    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+    return std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
+}
+
 std::int64_t workers_cpu_ns() {
     rusage usage{};
     ::getrusage(RUSAGE_CHILDREN, &usage);

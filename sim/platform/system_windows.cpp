@@ -116,6 +116,12 @@ std::int64_t cpu_ns() {
     return 100 * (std::bit_cast<std::int64_t>(kernel) + std::bit_cast<std::int64_t>(user));
 }
 
+std::int64_t thread_cpu_ns() {
+    FILETIME ignored{}, kernel{}, user{};
+    GetThreadTimes(GetCurrentThread(), &ignored, &ignored, &kernel, &user);
+    return 100 * (std::bit_cast<std::int64_t>(kernel) + std::bit_cast<std::int64_t>(user));
+}
+
 /// Searches run in this process (crew_in_turn.cpp).
 std::int64_t workers_cpu_ns() { return 0; }
 

@@ -41,6 +41,10 @@ constexpr Key answer_keys[] = {
      {},
      "when the answer is correct: true, an event that occurs before the step stops, or expected "
      "results"},
+    {"variant",
+     &id_shape,
+     {},
+     "in a lab, the variant that has this hidden fault; each student gets one"},
     {"why", &text_shape, {}, "the explanation shown if this answer is wrong"},
 };
 const Shape answer_shape{.what = "an answer", .keys = answer_keys};
@@ -97,6 +101,32 @@ constexpr Key acts_keys[] = {
 };
 const Shape acts_shape{.what = "the allowed actions", .keys = acts_keys};
 
+const Shape search_runs_shape{
+    .what = "a number of runs", .scalar = Form::integer, .least = 1, .most = 1000};
+constexpr Key search_keys[] = {
+    {"faults", &ids_shape, {}, "the fault models to search", true},
+    {"runs", &search_runs_shape, "40", "the number of runs with faults"},
+    {"expect",
+     &expect_shape,
+     {},
+     "the checks, counts and metrics that must hold in each of those runs",
+     true},
+};
+const Shape search_shape{.what = "a fault search", .keys = search_keys};
+const Shape varied_values_shape{
+    .what = "a list of values", .item = &any_shape, .items_least = 1, .items_most = 100};
+const Shape varied_shape{.what = "a map of paths and their values",
+                         .own_names = Form::any,
+                         .value = &varied_values_shape};
+constexpr Key lab_keys[] = {
+    {"vary", &varied_shape, {}, "values by dotted path; a student's ID selects one for each path"},
+    {"symptoms",
+     &word_list_shape,
+     {},
+     "the checks, counts and metrics from which the student finds the hidden fault"},
+};
+const Shape lab_shape{.what = "a lab", .keys = lab_keys};
+
 constexpr Key step_show_keys[] = {
     {"views", &views_shape, {}, "the views shown from this step on"},
     {"layers",
@@ -152,6 +182,10 @@ constexpr Key step_keys[] = {
     {"in", &id_shape, {}, "with try, the variant to use; default: the lesson's variant"},
     {"goal", &expect_shape, {}, "with try, the results that the student must cause"},
     {"acts", &acts_shape, {}, "with try, what the student may do"},
+    {"search",
+     &search_shape,
+     {},
+     "with try in a lab, a fault search that must find nothing with the student's settings"},
     {"solution", &fault_list_shape, {}, "with try, actions that reach the goal"},
     {"solution.set",
      &changes_shape,
@@ -187,6 +221,7 @@ constexpr Key lesson_keys[] = {
     {"show", &show_shape, {}, "the views, nodes and metrics shown at the start"},
     {"table", &boolean_shape, "false", "collect the lesson's comparisons in one table, a row each"},
     {"steps", &steps_shape, {}, "the steps, each with one of say, ask, compare and try", true},
+    {"lab", &lab_shape, {}, "makes the lesson a graded lab, whose last step is the task"},
     {"takeaway", &text_shape, {}, "the main point to remember", true},
     {"practice", &practice_shape, {}, "practical advice for real clusters"},
     {"simplified", &text_shape, {}, "what the simulation omits in this lesson"},

@@ -46,6 +46,22 @@ std::string rewritten_set(std::string_view set, Includes* includes) {
 
 }  // namespace
 
+namespace {
+
+/// `node` is a lesson, or a list of them. Returns whether it has a lab.
+bool remove_lab_solutions(Node& node) {
+    bool has_lab = false;
+    for (Node& lesson : node.items) has_lab |= remove_lab_solutions(lesson);
+    Node* const steps = node.find("steps");
+    if (steps == nullptr || node.find("lab") == nullptr) return has_lab;
+    for (Node& step : steps->items)
+        for (const std::string_view key : {"solution", "solution.set"}) step.remove(key);
+    node.remove("notes");
+    return true;
+}
+
+}  // namespace
+
 std::string text_to_store(std::string_view text, std::string_view file) {
     Diagnostics diagnostics({std::string(file)});
     std::optional<Node> document = parse_document(text, 0, diagnostics);
@@ -53,9 +69,11 @@ std::string text_to_store(std::string_view text, std::string_view file) {
     std::vector<std::string> sources{std::string(file)};
     const bool had_includes = Includes(sources).expand(*document);
     const bool had_secrets = hide_secrets(*document);
+    Node* const lesson = document->find("lesson");
+    const bool had_lab = lesson != nullptr && remove_lab_solutions(*lesson);
     // A setting that is commented out is a secret too.
     const std::string decoded = decode_text(text).text;
-    if (!had_includes && !had_secrets && without_secrets(decoded) == decoded)
+    if (!had_includes && !had_secrets && !had_lab && without_secrets(decoded) == decoded)
         return std::string(text);
     std::string stored;
     for (const Entry& entry : document->entries)

@@ -1,11 +1,9 @@
-"""`brokerscope serve` as a process of its own, and its control socket."""
+"""`brokerscope serve` as a process of its own, and its control channel."""
 
 from __future__ import annotations
 
 import json
-import socket
 import subprocess
-import time
 from pathlib import Path
 from typing import Any
 
@@ -17,28 +15,22 @@ class Server:
                  recorded: bool = True) -> None:
         self.brokerscope = brokerscope
         self.trace = folder / "run.trace" if recorded else None
-        ready = folder / "ready.json"
         self.errors = folder / "server.txt"
-        command = [brokerscope, "serve", scenario, "--control", folder / "control", "--ready-file", ready]
+        command = [brokerscope, "serve", scenario, "--control-stdio"]
         if self.trace:
             command += ["--record", self.trace]
         with self.errors.open("w") as errors:
-            self.process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=errors)
-        while not ready.exists():
-            if self.process.poll() is not None:
-                raise RuntimeError(self.errors.read_text())
-            time.sleep(0.01)
-        about = json.loads(ready.read_text())
-        self.bootstrap: str = about["bootstrap.servers"]
-        self._socket = socket.socket(socket.AF_UNIX)
-        self._socket.connect(about["control"])
-        self._lines = self._socket.makefile("rw", encoding="utf-8")
-        self.greeting = json.loads(self._lines.readline())
+            self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                            stderr=errors, encoding="utf-8")
+        greeting = self.process.stdout.readline()
+        if not greeting:
+            raise RuntimeError(self.errors.read_text())
+        self.greeting = json.loads(greeting)
+        self.bootstrap: str = self.greeting["bootstrap.servers"]
 
     def ask(self, **what: Any) -> dict[str, Any]:
-        self._lines.write(json.dumps(what) + "\n")
-        self._lines.flush()
-        answer: dict[str, Any] = json.loads(self._lines.readline())
+        print(json.dumps(what), file=self.process.stdin, flush=True)
+        answer: dict[str, Any] = json.loads(self.process.stdout.readline())
         if not answer["ok"]:
             raise RuntimeError(f"{what}: {answer['error']}")
         return answer
@@ -50,9 +42,7 @@ class Server:
     def end(self) -> dict[str, Any]:
         """Its last report. Its recording, if there is one, must give the same run again."""
         report: dict[str, Any] = self.ask(end=True)["report"]
-        self.process.wait(60)
-        self._lines.close()
-        self._socket.close()
+        self.process.communicate(timeout=60)
         if not self.trace:
             return report
         again = subprocess.run([self.brokerscope, "replay", str(self.trace)], capture_output=True,

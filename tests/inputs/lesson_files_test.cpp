@@ -66,18 +66,22 @@ TEST_F(LessonFiles, marks_accepts_a_file_name_that_is_not_utf8) {
     }
 }
 
-TEST_F(LessonFiles, marks_names_every_bad_file_and_prints_no_table) {
+TEST_F(LessonFiles, marks_names_every_bad_file_and_grades_the_others) {
     write("good.json", R"({"version": 1, "name": "Grace", "lessons": {}})");
     write("steps.json", R"({"version": 1, "lessons": {"a\u001b": {"steps": "damaged"}}})");
     std::filesystem::create_directory(path("answers"));
-    const Output marks =
-        run("lesson marks good.json steps.json answers " + input_file("marks-damaged.json"));
+    write("huge.json", std::string(2 << 20, ' '));
+    const Output marks = run("lesson marks --csv good.json steps.json answers huge.json " +
+                             input_file("marks-damaged.json"));
     EXPECT_EQ(marks.exit, 2);
     EXPECT_THAT(
         marks.lines,
         testing::ElementsAre(
             HasSubstr(R"(steps.json: the answer file is damaged (lesson "a\u001b": "steps")"),
-            HasSubstr("answers: cannot be read"), HasSubstr("format version 99")));
+            HasSubstr("answers: cannot be read"), HasSubstr("larger than 1 MiB"),
+            HasSubstr("format version 99"), HasSubstr("name,finished"), HasSubstr("Grace,0,0"),
+            HasSubstr("answers,,,"), HasSubstr("huge,,,"), HasSubstr("marks-damaged,,,"),
+            HasSubstr("steps,,,")));
 }
 
 TEST_F(LessonFiles, marks_reads_a_file_from_the_first_release) {

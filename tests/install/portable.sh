@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# portable.sh TARGET: tries the packages in build/portable, under QEMU if they are for another
-# processor. The image needs root.
+# portable.sh TARGET: tries the packages in build/portable, under QEMU or Wine if they are for another
+# machine. The image needs root.
 set -euo pipefail
 checkout=$(realpath "$(dirname "$0")/../..")
 machine=${1#linux-} packages=$checkout/build/portable folder=$(mktemp -d)
@@ -8,24 +8,34 @@ trap 'rm -rf "$folder"' EXIT
 unset BROKERSCOPE_SCENARIOS BROKERSCOPE_EXECUTABLE
 mkdir "$folder/我的 tools"
 cd "$folder/我的 tools"
-tar -xf "$packages"/*"$1".tar.gz --strip-components 1
-program=$PWD/bin/brokerscope
+program=$PWD/bin/brokerscope emulator=qemu-$machine
+if [ "$1" = windows-x86_64 ]; then
+    jar -xf "$packages"/*"$1".zip
+    mv brokerscope-*/* .
+    program+=.exe emulator=wine
+    export WINEPREFIX=$folder/wine WINEDEBUG=-all LC_ALL=C.UTF-8
+    trap 'wineserver -k || true; rm -rf "$folder"' EXIT
+    mkdir "$WINEPREFIX"
+    # Its services would otherwise keep the first caller's pipes open.
+    { wineserver -p && wine winecfg -v win10; } >/dev/null 2>&1
+else
+    tar -xf "$packages"/*"$1".tar.gz --strip-components 1
+fi
 if [ "$machine" != "$(uname -m)" ]; then
-    printf '#!/bin/sh\nexec qemu-%s "%s" "$@"\n' "$machine" "$program" >emulated
+    printf '#!/bin/sh\nexec %s "%s" "$@"\n' "$emulator" "$program" >emulated
     chmod +x emulated
     program=$PWD/emulated
 fi
 pytest() { BROKERSCOPE_EXECUTABLE=$program /usr/bin/python3 -B -m pytest -q -p no:cacheprovider "$@"; }
 
-[ "$("$program" manual --folder)" = "$PWD/share/brokerscope/docs" ]
+[[ $("$program" manual --folder) == *"$PWD/share/brokerscope/docs" ]]
 # This throws and catches. If two allocators are mixed, it crashes with some address layouts.
 for _ in {1..100}; do "$program" --version >/dev/null; done
-# QEMU 7.2 rejects PR_SET_CHILD_SUBREAPER, so the process check cannot pass under it.
-"$program" self-test --all | tee checks || [ "$machine" != "$(uname -m)" ]
-[ "$(grep -cE '^ok +(hashes|sockets) ' checks)" = 2 ]
+# Wine 8 reports no process for any connection.
+"$program" self-test --all | tee checks || [ "$emulator" = wine ]
+[ "$(grep -cE '^ok +(hashes|processes|sockets) ' checks)" = 3 ]
 pytest "$checkout"/tests/audit/readers_test.py "$checkout"/tests/audit/repositories_test.py
 /usr/bin/python3 -B "$checkout/tests/clients/suite.py" "$program" kcat "$checkout/build/tools/clients"
-/usr/bin/python3 -B "$checkout/tests/crash_test/services.py" "$program" python --modes commits-first --limit 600
 
 # kcat_with READY_FILE KCAT_ARGUMENTS SERVER...: the server stops when kcat is done.
 kcat_with() {
@@ -41,6 +51,11 @@ for mode in -P "-C -e"; do
     kcat_with ready "$mode -X security.protocol=ssl -X ssl.ca.location=tls/ca.pem" "$program" serve --tls tls --data data
 done
 grep -x 订单 read.txt
+if [ "$emulator" = wine ]; then
+    "$checkout/tests/install/windows.sh"
+    exit
+fi
+/usr/bin/python3 -B "$checkout/tests/crash_test/services.py" "$program" python --modes commits-first --limit 600
 [ "$machine" = "$(uname -m)" ] || exit 0
 
 mkdir image

@@ -249,7 +249,7 @@ TEST(Tidy, users_files_have_one_reader_and_one_writer) {
 
 TEST(Tidy, only_the_platform_layer_knows_the_system) {
     static const std::regex system(
-        R"(#include <(sys/|linux/|boost/asio/(local|posix)|(unistd|fcntl|poll|spawn|signal|windows)\.h|csignal)|#(el)?if.*\b(_WIN|__[A-Za-z0-9_]+__))");
+        R"(#include <(sys/|linux/|boost/asio/(local|posix)|(unistd|fcntl|poll|spawn|signal|windows)\.h|csignal)|#(el)?if.*\b(_WIN|__(linux|unix|APPLE|MINGW|EMSCRIPTEN)))");
     for (const SourceFile& file : product()) {
         if (file.path.starts_with("sim/platform/") || file.path.starts_with("gui/")) continue;
         for (const std::string& line : file.lines)

@@ -356,12 +356,6 @@ void bench_library(const AddRow& row) {
         "under 2 s");
 }
 
-std::int64_t thread_platform::cpu_ns() {
-    timespec now{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-    return std::int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
-}
-
 /// Makes real files, in the folder for what is temporary.
 void bench_real_log(const AddRow& row) {
     const std::string folder =
@@ -373,7 +367,7 @@ void bench_real_log(const AddRow& row) {
     std::vector<std::int64_t> follower, leader, tail;  // thousandths of the plain system call
     const auto share = [](std::int64_t plain, std::int64_t ours) { return plain * 1000 / ours; };
     for (int round = 0; round < 7 && (round == 0 || !was_interrupted()); ++round) {
-        const LogBenchResult times = bench_log(folder, thread_platform::cpu_ns);
+        const LogBenchResult times = bench_log(folder, platform::thread_cpu_ns);
         follower.push_back(share(times.raw_write_ns, times.follower_ns));
         leader.push_back(share(times.raw_write_ns, times.leader_ns));
         tail.push_back(share(times.raw_read_ns, times.tail_read_ns));
@@ -388,7 +382,7 @@ void bench_real_log(const AddRow& row) {
     for (const std::size_t bytes : {std::size_t{100}, std::size_t{1024}}) {
         std::vector<std::int64_t> log, leveldb;
         for (int round = 0; round < 3 && (round == 0 || !was_interrupted()); ++round) {
-            const WriterBenchResult times = bench_writers(folder, bytes, thread_platform::cpu_ns);
+            const WriterBenchResult times = bench_writers(folder, bytes, platform::thread_cpu_ns);
             log.push_back(times.records * 1'000'000 / (times.log_ns / 1000));
             if (times.leveldb_ns)
                 leveldb.push_back(times.records * 1'000'000 / (*times.leveldb_ns / 1000));

@@ -102,6 +102,8 @@ int run_command_line(int argc, char** argv) {
     app.name("brokerscope");
     app.require_subcommand(1);
     app.fallthrough();
+    app.allow_windows_style_options(false);  // `/data` is a path on every system
+
     app.set_help_flag("-h,--help", "Show this help and exit");
     app.set_version_flag("--version", "brokerscope " + std::string(product_version()))
         ->description("Show the version and exit");

@@ -50,6 +50,7 @@ std::expected<std::string, std::string> fragment_for(const std::string& name,
 int serve_web_app(const std::string& app, std::vector<std::string> arguments) {
     CLI::App parser("Open the web app in a browser. The brokerscope-gui package has more options.",
                     "brokerscope gui");
+    parser.allow_windows_style_options(false);
     std::string name, lesson_id, language;
     parser.add_option("FILE", name,
                       "A scenario, lesson, trace or snapshot, or a library scenario ID");

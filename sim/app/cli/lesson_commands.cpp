@@ -3,16 +3,17 @@
 #include "core/base/printable.h"
 #include "core/base/shell_word.h"
 #include "sim/app/cli/command.h"
+#include "sim/app/cli/lesson_options.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 #include "sim/teach/lesson/lint/rules.h"
+#include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/model/load.h"
 #include "sim/teach/lesson/model/new_lesson.h"
+#include "sim/teach/lesson/model/tracks.h"
 #include "sim/teach/lesson/model/written_text.h"
-#include "sim/teach/lesson/play/marks.h"
-#include "sim/teach/lesson/play/progress_file.h"
 #include "sim/teach/lesson/publish/handout.h"
 #include "sim/teach/lesson/publish/live_site.h"
 #include "sim/teach/lesson/publish/page.h"
@@ -35,28 +36,6 @@ using Json = nlohmann::ordered_json;
 // Titles, names and paths come from users' files, so all text goes through these two.
 void print_row(std::string_view line) { print(core::printable(line) + "\n"); }
 void report_error(std::string_view line) { complain(core::printable(line)); }
-
-/// Somebody's own lessons, beside the library's.
-struct OwnCourse {
-    std::string path;
-
-    void add_to(CLI::App& command) {
-        command.add_option("--course", path,
-                           "Add custom lessons from a course file, a lesson file or a folder");
-    }
-};
-
-/// The library, its errors told. Nothing if it has no lesson: that is told as well.
-std::optional<lesson::Library> library_told(const OwnCourse& own) {
-    lesson::Library library = lesson::load_library(library_folder());
-    if (!own.path.empty()) lesson::add_own(library, own.path);
-    for (const std::string& line : library.errors) report_error(line);
-    if (!library.lessons.empty()) return library;
-    const std::string why = why_no_library();
-    report_error("brokerscope: " +
-                 (why.empty() ? "there is no lesson in " + library_folder() : why));
-    return std::nullopt;
-}
 
 const lesson::Lesson* find(lesson::Library& library, const std::string& name) {
     const auto found = lesson::find_lesson(library, name);
@@ -98,27 +77,47 @@ void list_one(const Common& common, const lesson::Lesson& one, Json& json) {
                               one.title.in(common.language)));
 }
 
-int list_lessons(const Common& common, const OwnCourse& own) {
+/// With a track, it is the plan of a class.
+void list_course(const Common& common, const lesson::Library& library, const std::string& track,
+                 bool only_labs, Json& json) {
+    const std::vector<std::int32_t> starts = lesson::schedule_of(library, track);
+    for (std::size_t i = 0; i < library.course.modules.size(); ++i) {
+        const lesson::Module& module = library.course.modules[i];
+        if (only_labs && module.labs.empty()) continue;
+        if (!common.json)
+            print_row(fmt::format(
+                "{}{}: {}",
+                track.empty() || only_labs ? ""
+                                           : fmt::format("{}–{} min  ", starts[i], starts[i + 1]),
+                module.title.in(common.language), module.question.in(common.language)));
+        for (const std::string& id : lesson::ids_in({module}))
+            if (const lesson::Lesson* one = library.find(id);
+                one != nullptr && one->lab.has_value() == only_labs) {
+                const lesson::Lesson taken =
+                    track.empty() ? *one : lesson::in_track(library, *one, track);
+                list_one(common, taken, json);
+                if (common.json && !track.empty()) json.back()["new_terms"] = taken.new_terms;
+            }
+        if (!common.json && !only_labs && !module.discuss.in("en").empty())
+            print_row(fmt::format("  {:<24} {:>2} min  {}",
+                                  common.language == "zh" ? "（讨论）" : "(discuss)",
+                                  module.discuss_minutes, module.discuss.in(common.language)));
+    }
+}
+
+int list_lessons(const Common& common, const OwnCourse& own, bool only_labs) {
     const auto library = library_told(own);
     if (!library) return exit_bad_input;
     Json json = Json::array();
-    std::vector<std::string> in_course;
-    for (const lesson::Module& module : library->course.modules) {
-        if (!common.json)
-            print_row(fmt::format("{}: {}", module.title.in(common.language),
-                                  module.question.in(common.language)));
-        for (const auto* ids : {&module.lessons, &module.further})
-            for (const std::string& id : *ids) {
-                in_course.push_back(id);
-                if (const lesson::Lesson* one = library->find(id)) list_one(common, *one, json);
-            }
-    }
+    list_course(common, *library, own.track, only_labs, json);
+    const std::vector<std::string> in_course = lesson::ids_in(library->course.modules);
     const auto is_loose = [&](const lesson::Lesson& one) {
-        return std::ranges::find(in_course, one.id) == in_course.end();
+        return own.track.empty() && std::ranges::count(in_course, one.id) == 0;
     };
-    if (!common.json && std::ranges::any_of(library->lessons, is_loose))
+    const std::vector<lesson::Lesson>& all = only_labs ? library->labs : library->lessons;
+    if (!common.json && std::ranges::any_of(all, is_loose))
         print(common.language == "zh" ? "不在课程里\n" : "Other lessons\n");
-    for (const lesson::Lesson& one : library->lessons)
+    for (const lesson::Lesson& one : all)
         if (is_loose(one)) list_one(common, one, json);
     if (common.json) print_document(json);
     return library->errors.empty() ? exit_ok : exit_bad_input;
@@ -127,6 +126,7 @@ int list_lessons(const Common& common, const OwnCourse& own) {
 struct ShowOptions {
     OwnCourse own;
     std::string id;
+    std::string student;
     bool handout = false;
     std::string out = ".";
 };
@@ -164,7 +164,8 @@ int show_lesson(const Common& common, const ShowOptions& options) {
     if (!library) return exit_bad_input;
     const lesson::Lesson* one = find(*library, options.id);
     if (one == nullptr) return exit_bad_input;
-    const auto prepared = lesson::prepare(*one);
+    const auto prepared =
+        lesson::prepare(one->lab ? lesson::for_student(*one, options.student) : *one);
     if (!prepared) {
         report_error(prepared.error());
         return exit_bad_input;
@@ -234,6 +235,10 @@ int check(const Common& common, const CheckOptions& options) {
     if (!library) return exit_bad_input;
     const lesson::Lesson* one = find(*library, options.id);
     if (one == nullptr) return exit_bad_input;
+    if (one->lab) {
+        report_problem("this is a lab. Grade the student's answer file with `lesson marks`.");
+        return exit_bad_input;
+    }
     const auto solution = scenario::load_file(options.file);
     if (!solution) {
         for (const std::string& line : solution.error().lines()) report_error(line);
@@ -265,7 +270,8 @@ int test(const Common& common, const TestOptions& options) {
     std::vector<const lesson::Lesson*> lessons;
     for (const std::string& id : *ids) lessons.push_back(library->find(id));
     if (options.ids.empty())
-        for (const lesson::Lesson& one : library->lessons) lessons.push_back(&one);
+        for (const auto* all : {&library->lessons, &library->labs})
+            for (const lesson::Lesson& one : *all) lessons.push_back(&one);
     bool all_good = options.ids.empty() ? library->errors.empty() : true;
     Json json = Json::array();
     for (const lesson::Lesson* one : lessons) {
@@ -307,9 +313,14 @@ void keep_only(lesson::Course& course, const std::vector<std::string>& ids) {
     for (lesson::Module& module : course.modules) {
         std::erase_if(module.lessons, is_other);
         std::erase_if(module.further, is_other);
+        std::erase_if(module.labs, is_other);
     }
+    std::erase_if(course.tracks,
+                  [&, is_chosen = course.tracks.size() == 1](const lesson::Track& one) {
+                      return !is_chosen || !one.modules.empty();
+                  });
     std::erase_if(course.modules, [](const lesson::Module& module) {
-        return module.lessons.empty() && module.further.empty();
+        return module.lessons.empty() && module.further.empty() && module.labs.empty();
     });
 }
 
@@ -334,11 +345,13 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
     if (common.json) {
         print_document({{"folder", folder},
                         {"lessons", site.lessons},
+                        {"labs", site.labs},
                         {"bytes", site.bytes},
                         {"recorded", app.empty()}});
     } else if (!common.quiet) {
         print_row(fmt::format(
-            "Wrote {} lessons in two languages ({:.0f} MB). {}", site.lessons,
+            "Wrote {} lessons{} in two languages ({:.0f} MB). {}", site.lessons,
+            site.labs == 0 ? "" : fmt::format(" and {} labs", site.labs),
             static_cast<double>(site.bytes) / 1e6,
             app.empty() ? fmt::format("Open {}/index.html", folder)
                         : fmt::format("Put {0} on a web server, or try it with: python3 -m "
@@ -347,39 +360,7 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
         if (app.empty() && !wants_recorded)
             print_row(
                 "These are recorded pages, because the web build is not installed. For the "
-                "sandbox and playable challenges, build it with ./dev web.");
-    }
-    return exit_ok;
-}
-
-int marks(const Common& common, const std::vector<std::string>& files, bool as_csv) {
-    std::vector<lesson::Mark> marks;
-    for (const std::string& path : files) {
-        const auto text = lesson::text_of_file(path);
-        const auto progress =
-            text ? lesson::read_answers(*text)
-                 : std::unexpected(std::string("cannot be read. Specify the students' answer "
-                                               "files, such as answers/*.json."));
-        if (progress)
-            marks.push_back(lesson::mark_of(*progress, path));
-        else
-            report_error(fmt::format("brokerscope: {}: {}", path, progress.error()));
-    }
-    // Every bad file has been named. A table without those students would look complete.
-    if (marks.size() != files.size()) return exit_bad_input;
-    std::ranges::stable_sort(marks, {}, &lesson::Mark::name);
-    if (common.json) {
-        Json json = Json::array();
-        for (const lesson::Mark& mark : marks)
-            json.push_back({{"name", mark.name},
-                            {"finished", mark.finished},
-                            {"answered", mark.answered},
-                            {"right", mark.right},
-                            {"hints", mark.hints},
-                            {"challenges", mark.reached}});
-        print_document(json);
-    } else {
-        print(as_csv ? lesson::marks_csv(marks) : lesson::marks_table(marks, common.language));
+                "sandbox, labs and playable challenges, build it with ./dev web.");
     }
     return exit_ok;
 }
@@ -414,8 +395,10 @@ void add_lesson(CLI::App& app, const Common& common, int& exit) {
     constexpr const char* lesson_help = "A lesson ID or a lesson file";
     CLI::App* lists = command->add_subcommand("list", "List the lessons in the course");
     auto own = std::make_shared<OwnCourse>();
-    own->add_to(*lists);
-    lists->callback([&common, &exit, own] { exit = list_lessons(common, *own); });
+    own->add_with_track(*lists);
+    const CLI::Option* labs = lists->add_flag("--labs")->description("List the labs instead");
+    lists->callback(
+        [&common, &exit, own, labs] { exit = list_lessons(common, *own, labs->count() > 0); });
 
     CLI::App* begins = command->add_subcommand("new", "Create a lesson file from a template");
     auto file = std::make_shared<std::string>();
@@ -427,25 +410,21 @@ void add_lesson(CLI::App& app, const Common& common, int& exit) {
     sites->add_option("DIR", *folder, "The output folder (created if needed)")->required();
     auto ids = std::make_shared<std::vector<std::string>>();
     sites->add_option("ID", *ids, "Lesson IDs or files (default: the whole course)");
-    own->add_to(*sites);
+    own->add_with_track(*sites);
     auto recorded = std::make_shared<bool>(false);
     sites->add_flag("--recorded", *recorded, "Write recorded pages, which need no web server");
     sites->callback([&common, &exit, own, folder, ids, recorded] {
         exit = site(common, *own, *folder, *ids, *recorded);
     });
 
-    CLI::App* tables =
-        command->add_subcommand("marks", "Summarize students' answer files in a table");
-    auto files = std::make_shared<std::vector<std::string>>();
-    auto as_csv = std::make_shared<bool>(false);
-    tables->add_option("FILE", *files, "The answer files that students submitted")->required();
-    tables->add_flag("--csv", *as_csv, "Print CSV for a spreadsheet");
-    tables->callback([&common, &exit, files, as_csv] { exit = marks(common, *files, *as_csv); });
+    add_lesson_marks(*command, common, exit);
 
     CLI::App* shows = command->add_subcommand("show", "Print a lesson with its answers");
     auto show_options = std::make_shared<ShowOptions>();
     shows->add_option("ID", show_options->id, lesson_help)->required();
     show_options->own.add_to(*shows);
+    shows->add_option("--student", show_options->student,
+                      "Show a lab in the variant of this student ID");
     shows->add_flag("--handout", show_options->handout,
                     "Print a Markdown handout and write its pictures as SVG files");
     shows->add_option("--out", show_options->out,

@@ -69,7 +69,8 @@ void ProgramFiles::warn_of_changes() {
         // It is not restored: the change may be the user's own edit.
         if (!original.contents || original.contents->empty()) return true;
         if (const auto folder = crash_test::make_temporary_folder()) {
-            const std::string copy = *folder / std::filesystem::path(path).filename();
+            const std::string copy =
+                (*folder / std::filesystem::path(path).filename()).generic_string();
             if (write_output_file(copy, *original.contents))
                 report_problem("its earlier contents are in " + copy);
         }

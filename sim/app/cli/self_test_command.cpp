@@ -115,8 +115,7 @@ Checked check_processes() {
     tree.signal(Signal::kill);
     if (!happens_soon([&] { return tree.is_empty(); }))
         return std::unexpected("a process cannot be killed");
-    if (!platform::can_find_socket_owners())
-        return std::unexpected("the owner of a connection cannot be found");
+
     return "an orphaned process was found, paused, resumed and killed";
 }
 
@@ -140,6 +139,11 @@ void add_self_test(CLI::App& app, const Common& common, int& exit) {
         add("hashes", check_hashes(common, all->count() > 0));
         add("processes", check_processes());
         add("sockets", check_sockets());
+        add("owners",
+            platform::can_find_socket_owners()
+                ? Checked("the process of a connection was found")
+                : std::unexpected(
+                      "the process of a connection is unknown, so crash-test can run only one"));
         if (common.json) print_document({{"checks", checks}});
     });
 }

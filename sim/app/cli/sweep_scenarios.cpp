@@ -23,7 +23,8 @@ namespace {
 namespace fs = std::filesystem;
 
 bool has_scenario_key(const fs::path& path) {
-    const std::string text = read_input_file(path, scenario::document_bytes_max).value_or("");
+    const std::string text =
+        read_input_file(path.generic_string(), scenario::document_bytes_max).value_or("");
     return text.starts_with("scenario:") || text.contains("\nscenario:");
 }
 

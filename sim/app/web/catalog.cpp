@@ -1,6 +1,8 @@
 #include "sim/app/web/catalog.h"
 
 #include "sim/session/library.h"
+#include "sim/teach/lesson/model/lab.h"
+#include "sim/teach/lesson/model/tracks.h"
 #include "sim/tell/scene/library_groups.h"
 
 #include <algorithm>
@@ -21,25 +23,46 @@ Result<const lesson::Lesson*> Catalog::find(const std::string& id) {
         context_.say({"This site has no lesson \"{}\".", "本站没有课程“{}”。"}, id.substr(0, 80)));
 }
 
+Json Catalog::cards(const std::vector<std::string>& ids) {
+    Json all = Json::array();
+    for (const std::string& id : ids)
+        if (const lesson::Lesson* one = library().find(id))
+            all.push_back({{"id", id},
+                           {"title", one->title.in(context_.language)},
+                           {"question", one->question.in(context_.language)},
+                           {"minutes", lesson::shortened(*one, lesson::shown_track(library().course,
+                                                                                   progress_.track))
+                                           .minutes},
+                           {"isLab", one->lab.has_value()},
+                           {"isFinished", progress_.finished(id)}});
+    return all;
+}
+
 Json Catalog::course() {
     const std::string& language = context_.language;
-    Json modules = Json::array();
-    for (const lesson::Module& module : library().course.modules) {
-        Json lessons = Json::array();
-        for (const auto* ids : {&module.lessons, &module.further})
-            for (const std::string& id : *ids)
-                if (const lesson::Lesson* one = library().find(id))
-                    lessons.push_back({{"id", id},
-                                       {"title", one->title.in(language)},
-                                       {"question", one->question.in(language)},
-                                       {"minutes", one->minutes},
-                                       {"isOptional", ids == &module.further},
-                                       {"isFinished", progress_.finished(id)}});
+    const lesson::Course& whole = library().course;
+    Json tracks = Json::array(), modules = Json::array();
+    for (const lesson::Track& track : whole.tracks)
+        tracks.push_back({{"id", track.id},
+                          {"title", track.title.in(language)},
+                          {"summary", track.summary.in(language)},
+                          {"minutes", lesson::schedule_of(library(), track.id).back()},
+                          {"isChosen", &track == lesson::shown_track(whole, progress_.track)}});
+    const std::vector<std::int32_t> starts = lesson::schedule_of(library(), progress_.track);
+    for (const lesson::Module& module : lesson::modules_of(whole, progress_.track))
         modules.push_back({{"title", module.title.in(language)},
                            {"question", module.question.in(language)},
-                           {"lessons", std::move(lessons)}});
-    }
-    return {{"modules", std::move(modules)}, {"name", progress_.name}};
+                           {"lessons", cards(module.lessons)},
+                           {"further", cards(module.further)},
+                           {"labs", cards(module.labs)},
+                           {"discuss", module.discuss.in(language)},
+                           {"from", starts[modules.size()]},
+                           {"to", starts[modules.size() + 1]}});
+    return {{"tracks", tracks},
+            {"modules", modules},
+            {"all", cards(lesson::ids_in(whole.modules))},
+            {"name", progress_.name},
+            {"student", progress_.student}};
 }
 
 Json Catalog::search(const std::string& text) {
@@ -84,22 +107,13 @@ Reply Catalog::answers(const Json& request) {
         progress_ = std::move(*read);
     }
     progress_.name = request.value("name", progress_.name);
+    progress_.student = request.value("student", progress_.student);
+    progress_.track = request.value("track", progress_.track);
     return Json{{"text", progress_.to_json()}};
 }
 
 std::string Catalog::note(const lesson::LessonPlayer& player) {
-    lesson::LessonProgress& kept = progress_.lessons[player.lesson().id];
-    const std::vector<lesson::StepRecord> before = kept.steps;
     progress_.note(player);
-    for (std::size_t i = 0; i < std::min(before.size(), kept.steps.size()); ++i) {
-        lesson::StepRecord& now = kept.steps[i];
-        if (before[i].right || before[i].reached) {
-            now = before[i];
-            continue;
-        }
-        now.hints = std::max(now.hints, before[i].hints);
-        now.attempts = std::max(now.attempts, before[i].attempts);
-    }
     return progress_.to_json();
 }
 

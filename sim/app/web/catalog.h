@@ -24,13 +24,17 @@ public:
     Json glossary();
     Json scenarios();
 
-    /// Takes `text`, a progress file, and the student's `name`, if the request has them. Returns
-    /// the file.
+    /// Takes `text`, a progress file, and `name`, `student` and `track`, if the request has them.
+    /// Returns the file.
     Reply answers(const Json& request);
     /// Adds what the student has done, and returns the file. A first answer is never replaced.
     std::string note(const lesson::LessonPlayer& player);
 
+    const lesson::Progress& progress() const { return progress_; }
+
 private:
+    Json cards(const std::vector<std::string>& ids);
+
     const Context& context_;
     std::optional<lesson::Library> library_;
     std::optional<lesson::SearchIndex> index_;

@@ -32,6 +32,7 @@ public:
             return lesson::refusal_of(player(), viewer_.playhead(), act, entity);
         });
         start(prepared, step);
+        if (context.is_slide) become_slide();
     }
 
     Frame frame(double seconds, scene::Size size, double bar_width) override {
@@ -40,7 +41,7 @@ public:
         if (Reel* beside = viewer_.beside())
             beside->seek(lesson::position_beside(player(), viewer_.playhead()));
         Frame frame = viewer_.frame(size, bar_width);
-        if (!chart_.bars.empty()) {
+        if (!chart_.bars.empty() && (!context_.is_slide || viewer_.playhead().at_end())) {
             const double scale = size.width < narrow_width ? 0.75 : 1;
             const scene::Look look{
                 *context_.theme, context_.language, {size.width / scale, size.height / scale}};
@@ -53,7 +54,9 @@ public:
     Reply command(std::string_view name, const Json& request) override {
         if (name == "save" && request.at("kind") == "lesson") return download();
         const std::string entity = name == "press" ? request.at("entity") : "";
-        if (entity == "button:play" && !player().finished()) {
+        if (entity == "button:play" && context_.is_slide) {
+            play_slide();
+        } else if (entity == "button:play" && !player().finished()) {
             controller_->toggle_play();
         } else if (name == "hint") {
             player().hint();
@@ -73,6 +76,14 @@ public:
         return Json::object();
     }
 
+    Json slide_place() override {
+        if (player().target().recording != player().own_target().recording)
+            return place_of(*viewer_.recording(), {});
+        Json own = place();
+        own["step"] = player().pictured_step() + 1;
+        return own;
+    }
+
     Json place() override {
         Json place{{"lesson", player().lesson().id}};
         if (!text_.empty()) place["text"] = text_;
@@ -82,9 +93,27 @@ public:
     }
 
 private:
+    /// Goes to the step's result, and rewinds to where its motion starts.
+    void become_slide() {
+        if (player().phase() == Phase::asking && !player().lesson().lab) player().pass();
+        if (player().phase() == Phase::going) player().go_on();
+        controller_->update();
+        const lesson::Stop begin = player().target().begin;
+        viewer_.playhead().seek({begin.event, begin.time});
+    }
+
+    void play_slide() {
+        Playhead& reel = viewer_.playhead();
+        const lesson::Target target = player().target();
+        if (reel.at_end()) reel.seek({target.begin.event, target.begin.time});
+        if (reel.at_end()) reel.to_start();  // the step itself has no motion
+        if (reel.playing() || target.open) return reel.toggle();
+        reel.play_to({target.stop.event, target.stop.time}, lesson::factor_of(target.pace));
+    }
+
     Result<void> change(std::string_view name, const Json& request) {
         if (name == "set") return set(request.at("setting"), request.at("value"));
-        if (name == "practice") return practice();
+        if (name == "practice" && !player().lesson().lab) return practice();
         if (name == "next") {
             player().go_on();
         } else if (name == "back") {
@@ -198,10 +227,11 @@ private:
                                                : Future::hidden);
         Json& json = news_["lesson"] =
             lesson_json(screen, {*viewer_.recording(), viewer_.playhead().view()}, context_);
-        const lesson::Lesson* next = library.next(player().lesson().id);
+        const lesson::Lesson* next = library.next(player().lesson().id, catalog_.progress().track);
         if (next != nullptr) json["next"] = {{"id", next->id}, {"title", next->title.in(language)}};
         news_["place"] = place();
-        if (round_ == 0) news_["answers"] = catalog_.note(player());
+        if (const auto& lab = player().lesson().lab) json["student"] = lab->student;
+        if (round_ == 0 && !context_.is_slide) news_["answers"] = catalog_.note(player());
         chart_ = std::move(screen.chart);
     }
 
@@ -225,7 +255,10 @@ Result<std::unique_ptr<Page>> open_lesson(const lesson::Lesson& lesson, const Js
                                           const Context& context, Catalog& catalog,
                                           std::string text) {
     const auto prepared =
-        lesson::prepare(lesson, {}, context.working({"Preparing the lesson…", "正在准备课程…"}));
+        lesson::prepare(context.is_slide && !lesson.lab
+                            ? lesson
+                            : lesson::as_taken(lesson, catalog.library(), catalog.progress()),
+                        {}, context.working({"Preparing the lesson…", "正在准备课程…"}));
     if (!prepared) return std::unexpected(without_scratch(prepared.error(), context));
     const auto step = std::clamp<std::int64_t>(place.value("step", std::int64_t{1}), 1, 1000);
     return std::make_unique<LessonPage>(*prepared, static_cast<std::size_t>(step - 1),

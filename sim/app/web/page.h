@@ -32,6 +32,7 @@ struct Context {
     std::string language = "en";
     const scene::Theme* theme = &scene::light_theme();
     bool reduces_motion = false;
+    bool is_slide = false;  ///< a page has only its stage and its transport bar
 
     template <class... Values>
     std::string say(const scene::Bilingual& words, const Values&... values) const {
@@ -72,6 +73,8 @@ public:
     virtual Reply command(std::string_view name, const Json& request) = 0;
     /// What a link holds: opening it shows the same again.
     virtual Json place() = 0;
+    /// The same for a slide, which shows the picture that this page has now.
+    virtual Json slide_place() { return place(); }
 };
 
 inline std::unexpected<std::string> unknown_command(std::string_view name) {

@@ -98,7 +98,7 @@ Result<std::unique_ptr<Page>> open_run(const Source& source, const Json& place,
         Recording::make(std::move(*story), {}, context.working({"Simulating…", "正在模拟…"}));
     if (!made->complaint().empty()) return std::unexpected(made->complaint());
     auto page = std::make_unique<RunPage>(std::move(made), source, context);
-    if (const core::Instant at{place.value("at", std::int64_t{0})}; at.ns > 0)
+    if (const core::Instant at{place.value("at", std::int64_t{0})}; at.ns > 0 || context.is_slide)
         page->viewer().playhead().seek(at);
     else
         page->viewer().playhead().play();

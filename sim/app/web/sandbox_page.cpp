@@ -25,11 +25,12 @@ public:
     }
 
     Frame frame(double seconds, scene::Size size, double /*bar_width*/) override {
-        screen().set_preferences({.reduces_motion = context_.reduces_motion});
+        screen().set_preferences(
+            {.reduces_motion = context_.reduces_motion, .is_slide = context_.is_slide});
         screen().advance(seconds);
         Frame frame{.is_moving = screen().status().is_moving};
         frame.panes.push_back(
-            {.list = size.width < narrow_width
+            {.list = size.width < narrow_width && !context_.is_slide
                          ? screen().draw_upright(*context_.theme, context_.language, size.width)
                          : screen().draw(*context_.theme, context_.language, size)});
         frame.state["isAiming"] = screen().status().is_aiming;

@@ -135,7 +135,7 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
                 other != nullptr ? std::max(reel.time(), other->time()) : core::Instant{});
     }
     stage::Options options = aim().with_targets(staging_.options());
-    options.has_controls = is_first;
+    options.has_controls = is_first && !context_.is_slide;
     if (!is_first) options.tool.reset();
     if (recording()->was_served()) options.tools.emplace();
     return stage::draw(reel.moment(), look, options);
@@ -184,7 +184,7 @@ Frame Viewer::frame(scene::Size size, double bar_width) {
     }
     stage::Transport transport = transport_of(*reel_, timeline_state());
     transport.can_undo = can_undo();
-    transport.more = {{"views", context_.say({"View…", "视图…"})}};
+    if (!context_.is_slide) transport.more = {{"views", context_.say({"View…", "视图…"})}};
     const double width = std::max(bar_width, 240.0);
     frame.timeline.push_back(
         {.list = stage::draw(transport, look({width, stage::transport_height(width)}))});

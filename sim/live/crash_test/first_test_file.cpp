@@ -34,20 +34,20 @@ std::map<std::string, std::string> sources_in(const fs::path& folder) {
              entry(folder, fs::directory_options::skip_permission_denied, error),
          end;
          !error && entry != end && entries++ < entries_max; entry.increment(error)) {
-        const std::string name = entry->path().filename();
+        const std::string name = entry->path().filename().generic_string();
         if (name.starts_with('.') ||
             is_one_of(name, " node_modules vendor venv target build dist test tests "))
             entry.disable_recursion_pending();
         const bool is_source = name.starts_with(".env") || name == "Procfile" ||
                                name == "package.json" ||
-                               is_one_of(entry->path().extension(),
+                               is_one_of(entry->path().extension().generic_string(),
                                          " .py .js .mjs .cjs .ts .go .java .kt .rs .cs .rb .sh "
                                          ".properties .yml .yaml .xml .gradle .kts .toml .csproj ");
         // A Compose file also has the variables of the broker and its tools.
         if (is_source && !name.contains("compose") && !name.ends_with(".crash.yaml") &&
             fs::is_regular_file(entry->symlink_status(ignored)))
-            sources[entry->path().lexically_relative(folder)] =
-                read_input_file(entry->path(), source_bytes_max).value_or("");
+            sources[entry->path().lexically_relative(folder).generic_string()] =
+                read_input_file(entry->path().generic_string(), source_bytes_max).value_or("");
     }
     return sources;
 }
@@ -58,11 +58,11 @@ std::string built_jar(const fs::path& folder) {
         std::error_code error;
         for (fs::directory_iterator entry(folder / place, error), end; !error && entry != end;
              entry.increment(error))
-            if (const std::string name = entry->path().filename();
+            if (const std::string name = entry->path().filename().generic_string();
                 name.ends_with(".jar") && !name.starts_with("original-") &&
                 !is_one_of(name.substr(name.rfind('-') + 1),
                            " plain.jar sources.jar javadoc.jar tests.jar "))
-                jars.insert(fs::path(place) / name);
+                jars.insert((fs::path(place) / name).generic_string());
     }
     return jars.empty() ? "" : core::shell_word(*jars.begin());
 }
@@ -88,7 +88,7 @@ std::string start_command(const fs::path& folder,
     std::vector<std::string> scripts;
     for (const auto& [name, text] : sources) {
         const fs::path path(name);
-        const std::string parent = path.parent_path();
+        const std::string parent = path.parent_path().generic_string();
         if (path.filename() == "main.go")
             return "go run " + core::shell_word(parent.empty() ? "." : "./" + parent);
         if (path.filename() == "__main__.py" && !parent.empty() && !parent.contains('/'))
@@ -97,7 +97,8 @@ std::string start_command(const fs::path& folder,
         if (path.extension() == ".csproj") return "dotnet run";
         if (is_one_of(name, " start.sh run.sh ")) return "./" + name;
         if (is_one_of(name, " main.py app.py ")) return python + name;
-        if (is_one_of(path.extension(), " .py .js .mjs ") && text.contains("kafka"))
+        if (is_one_of(path.extension().generic_string(), " .py .js .mjs ") &&
+            text.contains("kafka"))
             scripts.push_back((path.extension() == ".py" ? python : "node ") +
                               core::shell_word(name));
     }

@@ -283,11 +283,10 @@ SearchVerdict SearchResult::verdict() const {
 
 std::expected<SearchResult, Problem> search(Spec spec, const SearchOptions& options,
                                             const std::function<bool(const SearchResult&)>& go_on) {
-    // Faults would otherwise hit the wrong instance, and a busy program would seem finished.
-    if (!platform::can_find_socket_owners())
-        return std::unexpected(
-            Problem{"crash-test cannot inspect the processes of this machine. On Linux, it needs "
-                    "/proc and a loopback interface."});
+    // A busy program would otherwise seem finished.
+    if (platform::executable_path().empty())
+        return std::unexpected(Problem{
+            "crash-test cannot inspect the processes of this machine. On Linux, it needs /proc."});
     const auto folder = make_temporary_folder();
     if (!folder) return std::unexpected(Problem{folder.error()});
     auto result = search_in(*folder, spec, options, go_on);

@@ -21,8 +21,8 @@ constexpr int exits_without_fault_max = 3;
 
 /// Null for a hook. A process that is nobody's, such as one in a container, counts as the program.
 Trial::Instance* Trial::owner_of(const std::function<platform::ProcessId()>& find_process) {
-    const platform::ProcessId process =
-        instances_.size() == 1 && !hooks_.has_processes() ? 0 : find_process();
+    const bool is_only = instances_.size() == 1 && !hooks_.has_processes();
+    const platform::ProcessId process = is_only ? 0 : find_process();
     if (process != 0 && hooks_.contains(process)) return nullptr;
     Instance* any = nullptr;
     for (Instance& instance : instances_) {
@@ -30,6 +30,11 @@ Trial::Instance* Trial::owner_of(const std::function<platform::ProcessId()>& fin
         if (process != 0 && instance.life.process->contains(process)) return &instance;
         if (any == nullptr) any = &instance;
     }
+    // A fault would hit the wrong process, and the program could pass falsely.
+    if (any != nullptr && !is_only && process == 0 && !platform::can_find_socket_owners())
+        end_early(Ending::cannot_serve,
+                  "this system does not report which process owns a connection. Test one instance, "
+                  "without hooks that run next to it.");
     return any;
 }
 

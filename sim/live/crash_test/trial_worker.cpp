@@ -11,16 +11,6 @@
 #include <filesystem>
 #include <fstream>
 
-template <class Value>
-struct nlohmann::adl_serializer<std::optional<Value>> {
-    static void to_json(json& to, const std::optional<Value>& from) {
-        if (from) to = *from;
-    }
-    static void from_json(const json& from, std::optional<Value>& to) {
-        if (!from.is_null()) to = from.get<Value>();
-    }
-};
-
 namespace brokerscope::core {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TopicPartition, topic, partition)
 }
@@ -28,7 +18,33 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TopicPartition, topic, partition)
 namespace brokerscope::sim {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TraceHeader, product, codecs, scenario, variant, seed, edits,
                                    more)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StoredRecord, partition, timestamp.ms, key, value, headers)
+
+namespace {
+
+using Text = std::optional<std::string>;
+nlohmann::json or_null(const Text& text) { return text ? nlohmann::json(*text) : nlohmann::json(); }
+Text or_nothing(const nlohmann::json& json) {
+    return json.is_null() ? Text() : json.get<std::string>();
+}
+
+}  // namespace
+
+inline void to_json(nlohmann::json& to, const StoredRecord& from) {
+    to = {from.partition, from.timestamp.value, or_null(from.key), or_null(from.value),
+          nlohmann::json::array()};
+    for (const auto& [name, value] : from.headers)
+        to[4].push_back(nlohmann::json::array({name, or_null(value)}));
+}
+
+inline void from_json(const nlohmann::json& from, StoredRecord& to) {
+    to = {.partition = from[0],
+          .timestamp = core::WallTime{from[1].get<std::int64_t>()},
+          .key = or_nothing(from[2]),
+          .value = or_nothing(from[3])};
+    for (const nlohmann::json& header : from[4])
+        to.headers.emplace_back(header[0], or_nothing(header[1]));
+}
+
 }  // namespace brokerscope::sim
 
 namespace brokerscope::sim::crash_test {
@@ -46,6 +62,12 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, ending, detail, is_injected, has_com
                                    silent_groups, clients, hook_output, proxy_errors, duration)
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, step, is_targeted, is_acks_all)
+inline void to_json(nlohmann::json& to, const std::optional<Fault>& from) {
+    if (from) to = *from;
+}
+inline void from_json(const nlohmann::json& from, std::optional<Fault>& to) {
+    if (!from.is_null()) to = from.get<Fault>();
+}
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialPlan, fault, baseline, rewound_groups, may_rewind,
                                    is_patient, time_limit, late_topics, mirrors_project,
                                    awaits_commits, is_probe, number)

@@ -49,8 +49,9 @@ private:
     }
 
     Identity read(const std::string& stem) const {
-        const Owned<BIO> key(BIO_new_file((folder_ / (stem + ".key")).c_str(), "r"));
-        const Owned<BIO> certificate(BIO_new_file((folder_ / (stem + ".pem")).c_str(), "r"));
+        const Owned<BIO> key(BIO_new_file((folder_ / (stem + ".key")).string().c_str(), "r"));
+        const Owned<BIO> certificate(
+            BIO_new_file((folder_ / (stem + ".pem")).string().c_str(), "r"));
         return {
             Owned<EVP_PKEY>(key ? PEM_read_bio_PrivateKey(key.get(), nullptr, no_password, nullptr)
                                 : nullptr),
@@ -61,9 +62,9 @@ private:
 
     void write(const std::string& name, const std::string& content) {
         if (!require(!has(name), name + " has no certificate; add that, or remove the key")) return;
-        WholeFile file(folder_ / name, content.contains("PRIVATE KEY")
-                                           ? WholeFile::Access::owner_only
-                                           : WholeFile::Access::by_umask);
+        WholeFile file((folder_ / name).string(), content.contains("PRIVATE KEY")
+                                                      ? WholeFile::Access::owner_only
+                                                      : WholeFile::Access::by_umask);
         file.write(core::as_bytes(content));
         if (const auto done = file.finish(); !done) error_ = done.error();
     }
@@ -106,9 +107,10 @@ private:
         SSL_CTX* context = owned.get();
         must(context != nullptr);
         const Identity server = read("server");
-        if (!require(server.certificate && SSL_CTX_use_certificate_chain_file(
-                                               context, (folder_ / "server.pem").c_str()) == 1,
-                     "server.pem is not a usable PEM certificate"))
+        if (!require(
+                server.certificate && SSL_CTX_use_certificate_chain_file(
+                                          context, (folder_ / "server.pem").string().c_str()) == 1,
+                "server.pem is not a usable PEM certificate"))
             return nullptr;
         require(server.key && SSL_CTX_use_PrivateKey(context, server.key.get()) == 1 &&
                     SSL_CTX_check_private_key(context) == 1,
@@ -122,9 +124,10 @@ private:
                     X509_check_host(certificate, host, 0, 0, nullptr) == 1,
                 "server.pem is not valid for " + request_.host +
                     "; --advertise a name that it has, or " + renew);
-        require(SSL_CTX_load_verify_file(context, (folder_ / "ca.pem").c_str()) == 1,
+        require(SSL_CTX_load_verify_file(context, (folder_ / "ca.pem").string().c_str()) == 1,
                 "ca.pem is damaged");
-        SSL_CTX_set_client_CA_list(context, SSL_load_client_CA_file((folder_ / "ca.pem").c_str()));
+        SSL_CTX_set_client_CA_list(context,
+                                   SSL_load_client_CA_file((folder_ / "ca.pem").string().c_str()));
         SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
         SSL_CTX_set_verify(
             context,

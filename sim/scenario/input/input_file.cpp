@@ -19,8 +19,10 @@ std::expected<std::string, std::string> read_host_file(const std::string& path,
     const auto close = [](std::FILE* open) {
         if (open != stdin) (void)std::fclose(open);
     };
-    std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
-    if (!file && path == "/dev/stdin") file.reset(stdin);  // not every system has this file
+    // Not every system has /dev/stdin. Like that file, this starts over unless it is a pipe.
+    const std::unique_ptr<std::FILE, decltype(close)> file(
+        path == "/dev/stdin" ? stdin : std::fopen(path.c_str(), "rb"), close);
+    if (file.get() == stdin) (void)std::fseek(stdin, 0, SEEK_SET);
 
     if (!file) return std::unexpected(std::generic_category().message(errno));
     std::string bytes;

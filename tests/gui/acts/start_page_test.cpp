@@ -4,6 +4,7 @@
 #include "gui/home/library_page.h"
 #include "gui/lesson/lesson_panel.h"
 #include "sim/session/library.h"
+#include "sim/teach/lesson/play/grading.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAbstractButton>
@@ -12,6 +13,11 @@
 #include <QLabel>
 #include <QLineEdit>
 
+#include <QAction>
+#include <QApplication>
+#include <QClipboard>
+#include <QComboBox>
+#include <QInputDialog>
 #include <algorithm>
 
 namespace brokerscope::gui {
@@ -53,6 +59,49 @@ TEST_F(DoorsTest, a_newcomer_meets_the_first_question_within_four_acts) {
     };
     for (; acts < 4 && !asked(); ++acts) lines({"wait paused", "key PgDown"});
     EXPECT_TRUE(asked()) << "after " << acts << " acts";
+}
+
+TEST_F(DoorsTest, optional_lessons_are_folded_and_a_track_decides_what_comes_next) {
+    lines({"click button:door-course"});
+    EXPECT_FALSE(named("lesson-the-topic-grew")->isVisible());
+    qobject_cast<QAbstractButton*>(named("optional-order"))->click();
+    EXPECT_TRUE(named("lesson-the-topic-grew")->isVisible());
+    lines({"click button:track-class", "expect 0–10 min", "click button:lesson-answer-now",
+           "expect New terms in this lesson"});
+    EXPECT_EQ(doors().nextLesson()->id, "answer-now");
+}
+
+TEST_F(DoorsTest, a_lab_asks_for_an_id_and_its_solution_passes_the_replay) {
+    lines({"lesson lab-once-and-in-order"});
+    auto* dialog = window.findChild<QInputDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    dialog->setTextValue(QStringLiteral("s1234"));
+    dialog->accept();
+    lines({"wait idle", "click button:goOn", "refuse It cannot be done"});
+    for (const auto& [place, value] :
+         {std::pair(3, "0"), std::pair(2, "16384"), std::pair(0, "true")}) {
+        QComboBox* box = window.lesson().findChildren<QComboBox*>().at(place);
+        box->setCurrentText(toQt(value));
+        Q_EMIT box->activated(box->currentIndex());
+        lines({"wait idle", "wait paused"});
+    }
+    lines({"expect found nothing"});
+    std::vector marks{mark_of(window.lesson().progress(), "Ada")};
+    grade_labs(marks, {window.lesson().library().find("lab-once-and-in-order")}, {}, "en",
+               [](double) { return true; });
+    EXPECT_EQ(marks[0].labs_passed(), 1U) << marks[0].labs[0].why;
+}
+
+TEST_F(DoorsTest, a_lesson_step_has_embed_code) {
+    lines({"lesson once-or-twice"});
+    window.findChild<QAction*>(QStringLiteral("share"))->trigger();
+    window.findChild<QLineEdit*>(QStringLiteral("shareSite"))
+        ->setText(QStringLiteral("https://example.org/k/"));
+    window.findChild<QAbstractButton*>(QStringLiteral("shareEmbed"))->click();
+    EXPECT_TRUE(fromQt(QApplication::clipboard()->text())
+                    .starts_with("<iframe "
+                                 "src=\"https://example.org/k/"
+                                 "?embed&amp;lang=en#lesson=once-or-twice&amp;step=1\""));
 }
 
 TEST_F(DoorsTest, through_the_course_the_first_question_takes_four_acts_and_ten_seconds) {

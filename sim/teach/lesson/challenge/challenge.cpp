@@ -4,6 +4,7 @@
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/teach/actions/acts.h"
+#include "sim/teach/lesson/model/lab.h"
 
 #include <fmt/format.h>
 
@@ -48,7 +49,8 @@ bool strikes_only(const Recording& recording, std::size_t fault,
 std::expected<scenario::Scenario, std::string> with_settings(const Lesson& lesson,
                                                              const Try& challenge,
                                                              const std::vector<std::string>& sets) {
-    auto changed = scenario::load_file(lesson.path, {.variant = challenge.variant, .sets = sets});
+    auto changed = scenario::load_file(
+        lesson.path, {.variant = challenge.variant, .sets = sets_of(lesson, sets)});
     if (!changed) return std::unexpected(changed.error().lines().front());
     return std::move(*changed);
 }
@@ -105,8 +107,9 @@ Judged judge(const Try& challenge, const Recording& recording, std::size_t own_f
         before && std::ranges::any_of(judged.acts, &ActUse::is_undone) &&
         is_told_by(*before, challenge.goal, judged.goal, recording))
         judged.shown_at = before;
-    judged.reached =
-        judged.goal_holds && all_allowed && judged.used >= 1 && judged.used <= challenge.acts_max;
+    // One run cannot meet a challenge with a search (lab_attempt.h).
+    judged.reached = !challenge.search && judged.goal_holds && all_allowed && judged.used >= 1 &&
+                     judged.used <= challenge.acts_max;
     return judged;
 }
 

@@ -31,6 +31,7 @@ struct Judged {
     /// The moment that shows the result, if it is not the end of the run: the last one before all
     /// is brought back to work.
     std::optional<Stop> shown_at;
+    std::uint64_t searched_runs = 0;  ///< of the fault search, up to the first that failed
 };
 
 /// The story of a challenge with other settings (`PATH=VALUE`). Errors: a line.

@@ -4,11 +4,13 @@
 #include "sim/teach/lesson/challenge/challenge.h"
 #include "sim/teach/lesson/challenge/exploration.h"
 #include "sim/teach/lesson/lint/fair_comparison.h"
+#include "sim/teach/lesson/lint/lab_rules.h"
 #include "sim/teach/lesson/lint/sight.h"
 #include "sim/teach/lesson/lint/spoilers.h"
 #include "sim/teach/lesson/lint/wording.h"
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/model/find_stop.h"
+#include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/model/written_text.h"
 #include "sim/teach/lesson/publish/page.h"
 
@@ -56,6 +58,7 @@ public:
     RuleReport hold() {
         words();
         remarks();
+        if (lesson_.lab) return hold_lab();
         look("the lesson's seed");
         const auto prepared = prepare(lesson_, {}, [&] { return !stopped_; });
         if (!prepared) {
@@ -79,6 +82,20 @@ public:
     }
 
 private:
+    RuleReport hold_lab() {
+        const std::string fault = unsound_variant(lesson_, [&](double share) {
+            look("its variants", share);
+            return !stopped_;
+        });
+        if (!fault.empty()) complain(lesson_.steps.back().place, fault);
+        if (const auto prepared = prepare(lab_variant(lesson_, 0))) {
+            stops(**prepared);
+            texts(**prepared);
+        }
+        report_.summary = fmt::format("a lab with {} variants", variant_count(lesson_));
+        return std::move(report_);
+    }
+
     void complain(Place place, std::string_view what) {
         std::string line =
             fmt::format("{}:{}:{}: {}", lesson_.path, place.line, place.column, what);

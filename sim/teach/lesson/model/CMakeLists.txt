@@ -4,7 +4,8 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS lesson_pattern.ya
 configure_file(lesson_pattern.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/lesson_pattern.cpp @ONLY)
 
 brokerscope_library(sim/teach/lesson/model
-    SOURCES caption.cpp challenge_words.cpp figure_value.cpp find_stop.cpp glossary.cpp lesson.cpp
+    SOURCES lab.cpp tracks.cpp
+            caption.cpp challenge_words.cpp figure_value.cpp find_stop.cpp glossary.cpp lesson.cpp
             load.cpp new_lesson.cpp opening.cpp own_lessons.cpp prepared_lesson.cpp read_lesson.cpp
             search_words.cpp stop_here.cpp values_at.cpp written_text.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/lesson_pattern.cpp

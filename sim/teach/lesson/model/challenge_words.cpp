@@ -59,6 +59,7 @@ constexpr std::pair<std::string_view, Bilingual> goal_names[] = {
      {"Out-of-order pairs with the same key", "同一个键顺序颠倒的对数"}},
     {check_name(Check::order_global), {"Out-of-order pairs overall", "全体中顺序颠倒的对数"}},
     {check_name(Check::ghost_effect), {"Partially completed orders", "只做了一半的订单"}},
+    {check_name(Check::aborted_read), {"Aborted records that were read", "读到的已中止消息"}},
     {"requests.fetch", {"Fetch requests", "Fetch 请求数"}},
     {"produce.latency.max", {"Longest wait for a response", "等待响应最久"}},
     {"unavailable {}", {"Time without writes to {}", "{} 无法写入的时长"}},
@@ -133,7 +134,8 @@ std::string goal_words(const Finding& finding, std::string_view language) {
                        wanted_words(finding.wanted, language));
 }
 
-std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language) {
+std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language,
+                          const Bilingual& form) {
     const Bilingual part{"{} ({})", "{}（{}）"};
     std::string parts;
     for (const Finding& finding : goal) {
@@ -145,7 +147,7 @@ std::string goal_sentence(const std::vector<Finding>& goal, std::string_view lan
         parts += fmt::format(fmt::runtime(part.in(language)), name,
                              wanted_words(finding.wanted, language));
     }
-    return fmt::format(fmt::runtime(Bilingual{"Goal: {}.", "目标：{}。"}.in(language)), parts);
+    return fmt::format(fmt::runtime(form.in(language)), parts);
 }
 
 std::string act_words(std::string_view act, std::string_view language) {

@@ -5,6 +5,7 @@
 
 #include "core/base/time.h"
 #include "sim/teach/lesson/model/prepared_lesson.h"
+#include "sim/tell/scene/bilingual.h"
 
 #include <string>
 #include <string_view>
@@ -16,7 +17,8 @@ std::string time_words(core::Duration duration);
 /// A line of a goal: what was found, and what is wanted if it is something else.
 std::string goal_words(const Finding& finding, std::string_view language);
 /// A whole goal, before anything was tried: "Goal: duplicate charges (at least 1)."
-std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language);
+std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language,
+                          const scene::Bilingual& form = {"Goal: {}.", "目标：{}。"});
 /// A word of an action in the scenario format: `lose` is "lose a message".
 std::string act_words(std::string_view act, std::string_view language);
 

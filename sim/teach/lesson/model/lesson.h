@@ -70,6 +70,7 @@ struct Answer {
     Right right;  ///< empty: wrong
     Text why;     ///< said if it was chosen and is wrong
     Place place;
+    std::string variant = {};  ///< in a diagnosis, that which has this fault
 };
 
 /// A thing in the pictures, resolved at the cursor.
@@ -105,6 +106,13 @@ struct SettingChoice {
     std::string path;                 ///< as in a variant's `set`: `clients.shop.producer.acks`
     std::vector<std::string> values;  ///< the first is what the run has
 };
+/// What must hold in every run of a fault search.
+struct Search {
+    std::vector<scenario::FaultModel> models;
+    std::uint64_t runs = 0;
+    scenario::Expect expect;
+};
+
 struct Try {
     Text text;
     std::string variant;  ///< to act in; empty: the story
@@ -118,6 +126,7 @@ struct Try {
     Text debrief;
     Text impossible;  ///< not empty: it cannot be done, and why
     Place place;
+    std::optional<Search> search = {};
 };
 
 /// One figure of several runs, drawn as bars in place of the world when the step is told.
@@ -154,6 +163,15 @@ struct Practice {
     std::vector<std::string> says;  ///< errors as clients and logs print them
 };
 
+/// What makes a lesson a lab (lab.h).
+struct Lab {
+    std::vector<SettingChoice> varied;
+    std::vector<std::string> symptoms;  ///< names of `expect`
+    // Of one student's variant.
+    std::string student = {};
+    std::vector<std::string> sets = {};  ///< `PATH=VALUE`
+};
+
 struct Lesson {
     std::string id;
     std::string scenario;  ///< id of its scenario
@@ -178,6 +196,9 @@ struct Lesson {
     Text notes;
     Place place;
     Layering layering = {};
+    std::optional<Lab> lab = {};
+    /// Terms that it takes for granted, and that its track has not introduced before.
+    std::vector<std::string> new_terms = {};
 
     /// On screen at a step, from 0.
     const std::vector<std::string>& views_at(std::size_t step) const;

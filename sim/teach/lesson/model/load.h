@@ -21,14 +21,27 @@ struct Module {
     scenario::Text question;
     std::vector<std::string> lessons;  ///< ids, in order
     std::vector<std::string> further;  ///< ids: for the curious
+    std::vector<std::string> labs = {};
+    scenario::Text discuss = {};  ///< a question for the class, after the lessons
+    std::int32_t discuss_minutes = 0;
 };
+/// A way through the course (tracks.h).
+struct Track {
+    std::string id;
+    scenario::Text title;
+    scenario::Text summary;
+    std::vector<Module> modules;  ///< empty: those of the course
+    bool has_challenges = true;   ///< false: each lesson ends before its closing challenges
+};
+
 struct Course {
     std::string id;
     scenario::Text title;
     std::vector<Module> modules;
+    std::vector<Track> tracks = {};
 };
 
-/// `{course, title, modules: [{id, title, question, lessons, further}]}`.
+/// `{course, title, modules: [{id, title, question, lessons, further}], tracks}`.
 std::expected<Course, scenario::Diagnostics> load_course(std::string_view text,
                                                          std::string_view file);
 
@@ -39,10 +52,13 @@ struct Library {
     Glossary glossary;
     std::vector<std::string> errors;  ///< lines; what they are about is left out
 
+    std::vector<Lesson> labs = {};
+
+    /// A lesson or a lab.
     const Lesson* find(std::string_view id) const;
     /// The lesson behind `id` in the course; null: the last, or not in it. Those that go further
     /// are followed by each other, then by the next module.
-    const Lesson* next(std::string_view id) const;
+    const Lesson* next(std::string_view id, std::string_view track = {}) const;
 };
 
 /// Reads `folder` (default: library_folder()): all scenario files, course.yaml, glossary.yaml.
@@ -58,5 +74,9 @@ std::vector<std::string> add_own(Library& library, const std::string& path);
 /// library. Errors: lines.
 std::expected<const Lesson*, std::vector<std::string>> find_lesson(Library& library,
                                                                    const std::string& name);
+
+/// An error for each ID in `course` that `library` lacks, or has as the other kind.
+std::vector<std::string> unknown_ids(const Course& course, const std::string& file,
+                                     const Library& library);
 
 }  // namespace brokerscope::sim::lesson

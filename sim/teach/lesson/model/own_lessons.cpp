@@ -3,6 +3,7 @@
 #include "sim/scenario/document.h"
 #include "sim/session/library.h"
 #include "sim/teach/lesson/model/load.h"
+#include "sim/teach/lesson/model/tracks.h"
 #include "sim/teach/lesson/model/written_text.h"
 
 #include <fmt/format.h>
@@ -11,6 +12,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim::lesson {
@@ -77,8 +79,9 @@ private:
             }
             ids_.push_back(lesson.id);
             loose_.push_back(lesson.id);
-            std::erase_if(library_.lessons, [&](const Lesson& one) { return one.id == lesson.id; });
-            library_.lessons.push_back(std::move(lesson));
+            for (auto* all : {&library_.lessons, &library_.labs})
+                std::erase_if(*all, [&](const Lesson& one) { return one.id == lesson.id; });
+            (lesson.lab ? library_.labs : library_.lessons).push_back(std::move(lesson));
         }
         return lessons->size();
     }
@@ -102,25 +105,28 @@ private:
         if (!course) return complain(course.error());
         const fs::path folder = fs::path(path).parent_path();
         add_folder(folder.empty() ? fs::path(".") : folder);
-        for (const Module& module : course->modules)
-            for (const auto* list : {&module.lessons, &module.further})
-                for (const std::string& id : *list) {
-                    std::erase(loose_, id);
-                    if (library_.find(id) == nullptr)
-                        complain(
-                            fmt::format("{}: module {}: there is no lesson \"{}\" in the course "
-                                        "file's folder or in the library",
-                                        path, module.id, id));
-                }
+        for (std::string& line : unknown_ids(*course, path, library_)) complain(std::move(line));
+        for (const std::string& id : ids_in(course->modules)) std::erase(loose_, id);
+        std::vector<Track>& tracks = library_.course.tracks;
+        for (Track& track : std::views::reverse(course->tracks)) {
+            // Its own course, and not the library's too.
+            if (track.modules.empty() && !library_.course.modules.empty())
+                track.modules = course->modules;
+            std::erase_if(tracks, [&](const Track& other) { return other.id == track.id; });
+            tracks.insert(tracks.begin(), track);
+        }
         put_first(std::move(course->modules));
     }
 
     Module own_module() const {
-        return {.id = "own",
-                .title = {{{"en", "Your own lessons"}, {"zh", "自己的课"}}},
-                .question = {{{"en", "What do you teach?"}, {"zh", "你想教什么？"}}},
-                .lessons = loose_,
-                .further = {}};
+        Module own{
+            .id = "own",
+            .title = {{{"en", "Your own lessons"}, {"zh", "自己的课"}}},
+            .question = {{{"en", "What do you teach?"}, {"zh", "你想教什么？"}}},
+        };
+        for (const std::string& id : loose_)
+            (library_.find(id)->lab ? own.labs : own.lessons).push_back(id);
+        return own;
     }
 
     void put_first(std::vector<Module> modules) {
@@ -149,7 +155,8 @@ std::expected<const Lesson*, std::vector<std::string>> find_lesson(Library& libr
     std::error_code error;
     if (!is_path(file)) {
         std::vector<std::string_view> known;
-        for (const Lesson& one : library.lessons) known.push_back(one.id);
+        for (const auto* all : {&library.lessons, &library.labs})
+            for (const Lesson& one : *all) known.push_back(one.id);
         return std::unexpected(std::vector{fmt::format("brokerscope: there is no lesson \"{}\"{}",
                                                        name, scenario::did_you_mean(name, known))});
     }

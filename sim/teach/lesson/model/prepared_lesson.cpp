@@ -7,6 +7,7 @@
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/variant_title.h"
 #include "sim/teach/lesson/model/find_stop.h"
+#include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/model/opening.h"
 
 #include <fmt/format.h>
@@ -49,8 +50,8 @@ private:
         if (at != prepared_->variants.end())
             return static_cast<std::size_t>(at - prepared_->variants.begin());
         const Lesson& lesson = prepared_->lesson;
-        auto scenario =
-            scenario::load_file(lesson.path, {.variant = variant, .sets = {}, .seed = seed_});
+        auto scenario = scenario::load_file(
+            lesson.path, {.variant = variant, .sets = sets_of(lesson), .seed = seed_});
         if (!scenario) {
             error_ = scenario.error().lines().front();
             return std::nullopt;
@@ -82,6 +83,13 @@ private:
     Prepared prepare(const Step& step, const Ask& ask) {
         PreparedStep done = on_main(step);
         judge(ask.question, done, done.run, done.stop);
+        if (const std::optional<Lab>& lab = prepared_->lesson.lab) {
+            const auto healthy = run_of("");
+            if (!healthy) return std::nullopt;
+            for (const std::string& name : lab->symptoms)
+                done.symptoms.push_back(
+                    figure(name, *prepared_->runs[*healthy], *prepared_->runs[0]));
+        }
         return done;
     }
 
@@ -124,7 +132,12 @@ private:
         return done;
     }
 
-    Prepared prepare(const Step&, const Try& attempt) {
+    Prepared prepare(const Step&, Try attempt) {
+        // A challenge opens near the moment of its solution, which would be a hint.
+        if (prepared_->lesson.lab) {
+            attempt.solution.clear();
+            attempt.solution_sets.clear();
+        }
         const auto run = run_of(attempt.variant);
         if (!run) return std::nullopt;
         const Recording& recording = *prepared_->runs[*run];
@@ -289,8 +302,7 @@ std::int64_t figure_of(const std::string& name, const Recording& recording) {
     return Preparation::value_named(name, recording.report());
 }
 
-std::vector<Finding> hold_against(const scenario::Expect& expect, const Recording& recording) {
-    const Report& report = recording.report();
+std::vector<Finding> hold_against(const scenario::Expect& expect, const Report& report) {
     std::vector<Finding> findings;
     const auto put = [&](const scenario::Expectation& wanted, std::int64_t found) {
         findings.push_back(
@@ -312,6 +324,11 @@ std::vector<Finding> hold_against(const scenario::Expect& expect, const Recordin
     }
     for (const scenario::Expectation& metric : expect.metrics)
         put(metric, find_metric(report.metrics, metric.name).value_or(0));
+    return findings;
+}
+
+std::vector<Finding> hold_against(const scenario::Expect& expect, const Recording& recording) {
+    std::vector<Finding> findings = hold_against(expect, recording.report());
     if (expect.reaches.empty()) return findings;
     std::vector<std::optional<trace::EventId>> first(trace::kind_count);
     TraceReader reader(recording.store());

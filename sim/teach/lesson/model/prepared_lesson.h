@@ -44,6 +44,8 @@ struct Finding {
 };
 std::vector<Finding> hold_against(const scenario::Expect& expect, const Recording& recording);
 
+/// The same without `reaches`.
+std::vector<Finding> hold_against(const scenario::Expect& expect, const Report& report);
 /// A check, a count or a metric of the whole run.
 std::int64_t figure_of(const std::string& name, const Recording& recording);
 
@@ -76,6 +78,7 @@ struct PreparedStep {
     /// Compare: where the two runs stand while its question is asked, before they go apart.
     Stop opening{};
     Stop opening_beside{};
+    std::vector<Figure> symptoms = {};  ///< of a diagnosis: without its fault, and with it
 };
 
 struct PreparedLesson {

@@ -1,10 +1,13 @@
 #include "sim/teach/lesson/model/read_lesson.h"
 
 #include "sim/judge/check/checks.h"
+#include "sim/scenario/fault_models.h"
 #include "sim/scenario/metric_names.h"
+#include "sim/teach/lesson/model/lab.h"
 
 #include <fmt/format.h>
 
+#include <fmt/ranges.h>
 #include <algorithm>
 #include <array>
 
@@ -64,6 +67,8 @@ public:
         lesson.terms = strings(view["terms"]);
         show(view["show"], lesson);
         lesson.has_table = view["table"].boolean();
+        is_lab_ = view["lab"].in_file();
+        if (is_lab_) lesson.lab = lab(view["lab"]);
         for (const ShapedValue& step : view["steps"].items())
             lesson.steps.push_back(this->step(step));
         lesson.takeaway = text(view["takeaway"]);
@@ -71,6 +76,8 @@ public:
                            strings(view["practice"]["says"])};
         lesson.simplified = text(view["simplified"]);
         lesson.notes = text(view["notes"]);
+        if (const std::string mistake = lab_mistake(lesson); !mistake.empty())
+            add(lesson.place, mistake);
         return lesson;
     }
 
@@ -88,6 +95,28 @@ private:
                 add(view["nodes"].place(),
                     "\"nodes\" needs node names such as broker-1, not roles");
         }
+    }
+
+    Lab lab(const ShapedValue& view) {
+        Lab read;
+        for (const scenario::NamedValue& one : view["vary"].own_entries())
+            read.varied.push_back({*one.name, strings(one.value)});
+        for (const ShapedValue& item : view["symptoms"].items_or_self())
+            read.symptoms.push_back(figure(item));
+        return read;
+    }
+
+    Search search(const ShapedValue& view) {
+        const auto models = scenario::parse_fault_models(
+            fmt::format("{}", fmt::join(strings(view["faults"]), ",")));
+        if (!models) add(view.place(), models.error());
+        Search read{models.value_or(std::vector<scenario::FaultModel>{}),
+                    static_cast<std::uint64_t>(view["runs"].integer()),
+                    {}};
+        if (view["expect"].in_file()) read.expect = expect(view["expect"]);
+        if (!read.expect.compare.empty() || !read.expect.reaches.empty())
+            add(view.place(), "a search can expect only checks, counts and metrics");
+        return read;
     }
 
     /// `story` is the file's story without a variant.
@@ -209,8 +238,9 @@ private:
         refuse(asks || kind == "try", "ask or try", {"hints"});
         refuse(kind == "compare", "compare", {"look"});
         refuse(kind == "compare" && asks, "compare and ask", {"from"});
-        refuse(kind == "try", "try",
-               {"in", "goal", "acts", "solution", "solution.set", "debrief", "impossible"});
+        refuse(
+            kind == "try", "try",
+            {"in", "search", "goal", "acts", "solution", "solution.set", "debrief", "impossible"});
         refuse(kind != "try", "say, ask or compare", {"until", "pace", "chart", "recap"});
     }
 
@@ -299,7 +329,8 @@ private:
     }
 
     Answer answer(const ShapedValue& view) {
-        return {text(view["text"]), right(view["right"]), text(view["why"]), view.place()};
+        return {text(view["text"]), right(view["right"]), text(view["why"]), view.place(),
+                variant(view["variant"])};
     }
 
     Right right(const ShapedValue& view) {
@@ -391,6 +422,7 @@ private:
             add(view["acts"].place(), "\"acts\" needs \"allow\" or \"set\"");
         attempt.acts_max = view["acts"]["at.most"].small_integer();
         attempt.solution = scenario::read_faults(view["solution"], judged(), diagnostics_);
+        if (view["search"].in_file()) attempt.search = search(view["search"]);
         attempt.debrief = text(view["debrief"]);
         attempt.impossible = text(view["impossible"]);
         for (const scenario::NamedValue& setting : view["solution.set"].own_entries())
@@ -402,7 +434,8 @@ private:
                 "\"impossible\" cannot be combined with \"set\" in \"acts\", because the proof "
                 "does not search settings");
         const bool solved = view["solution"].in_file() || view["solution.set"].in_file();
-        if (solved == view["impossible"].in_file())
+        // A published lab has no solution.
+        if (!is_lab_ && solved == view["impossible"].in_file())
             add(view.place(),
                 "a try step needs either \"solution\" or \"impossible\", but not both");
         return attempt;
@@ -411,6 +444,7 @@ private:
     const scenario::Scenario& scenario_;
     const VariantOf& variant_of_;
     Diagnostics& diagnostics_;
+    bool is_lab_ = false;
     std::string variant_;                  // the lesson's
     const scenario::Scenario* told_ = {};  // of this step
     const scenario::Scenario* judged_ = {};

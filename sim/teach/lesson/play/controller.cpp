@@ -34,6 +34,7 @@ bool LessonController::follow() {
     if (is_new_step) {
         cancel_work();
         has_shown_solution_ = false;
+        searched_.clear();
     }
     // From the takeaway on, the student decides what is shown.
     if (player_.finished() && !is_new_step) {
@@ -72,10 +73,16 @@ void LessonController::on_run_changed() {
     if (is_steering_ || host_.playhead() == nullptr) return;
     const LessonHost::Run run = host_.playhead()->shared();
     if (run == player_.target().recording) return;
-    if (is_lessons_own(run))
+    const auto searched =
+        std::ranges::find(searched_, run, [](const auto& one) { return one.first.run; });
+    if (is_lessons_own(run)) {
         player_.return_to_lesson();
-    else
+    } else if (searched != searched_.end()) {
+        player_.choose_settings(searched->second);
+        player_.student_tried(searched->first);
+    } else {
         player_.student_acted(run, run == solution_);
+    }
     update();
 }
 
@@ -109,18 +116,40 @@ void LessonController::choose_settings(std::vector<std::string> sets) {
         player_.return_to_lesson();
         return update();
     }
+    if (player_.challenge()->search) return search_with(std::move(sets));
     auto story = with_settings(player_.lesson(), *player_.challenge(), sets);
     if (!story) return host_.show_error({{{"en", story.error()}}});
     host_.start_work([this, changed = std::move(*story),
                       chosen = std::move(sets)](const LessonHost::Report& report) {
         return [this, chosen, run = Recording::make(changed, {}, [&] { return report(-1, {}); })] {
-            // Its past is another one too, so it is shown from the start.
-            is_steering_ = true;
-            host_.playhead()->to_start();
-            host_.add_branch(run, false);
-            is_steering_ = false;
-            player_.choose_settings(chosen);
-            on_run_changed();
+            show_changed(run, chosen);
+        };
+    });
+}
+
+void LessonController::show_changed(const LessonHost::Run& run,
+                                    const std::vector<std::string>& sets) {
+    // Its past is another one too, so it is shown from the start.
+    is_steering_ = true;
+    host_.playhead()->to_start();
+    host_.add_branch(run, false);
+    is_steering_ = false;
+    player_.choose_settings(sets);
+    on_run_changed();
+}
+
+void LessonController::search_with(std::vector<std::string> sets) {
+    host_.start_work([this, prepared = player_.shared(),
+                      chosen = std::move(sets)](const LessonHost::Report& report) {
+        return [this, chosen,
+                attempt = replay(prepared->lesson, {.settings = chosen},
+                                 [&](double part) { return report(part, {}); })] {
+            if (!attempt) {
+                host_.on_lesson_changed();  // it shows the earlier settings again
+                return host_.show_error({{{"en", attempt.error()}}});
+            }
+            searched_.emplace_back(*attempt, chosen);
+            show_changed(attempt->run, chosen);
         };
     });
 }
@@ -140,8 +169,9 @@ void LessonController::branch_to_solution(const LessonHost::Run& solution) {
 
 bool LessonController::show_solution() {
     const Try* challenge = player_.challenge();
-    if (challenge == nullptr || player_.records()[player_.step()].attempts > 0 ||
-        !challenge->impossible.empty() || std::exchange(has_shown_solution_, true))
+    if (challenge == nullptr || player_.lesson().lab ||
+        player_.records()[player_.step()].attempts > 0 || !challenge->impossible.empty() ||
+        std::exchange(has_shown_solution_, true))
         return false;
     cancel_work();
     host_.start_work(
@@ -160,7 +190,7 @@ bool LessonController::show_solution() {
 }
 
 bool LessonController::may_claim_impossible() const {
-    return player_.phase() == Phase::trying && !is_testing_claim_;
+    return player_.phase() == Phase::trying && !is_testing_claim_ && !player_.lesson().lab;
 }
 
 void LessonController::claim_impossible(const std::string& language) {

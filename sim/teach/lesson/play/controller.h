@@ -72,12 +72,16 @@ private:
     /// True if the playhead is at the stop already.
     bool follow();
     void reach_stop();
+    void search_with(std::vector<std::string> sets);
+    void show_changed(const LessonHost::Run& run, const std::vector<std::string>& sets);
     void branch_to_solution(const LessonHost::Run& solution);
     bool is_lessons_own(const LessonHost::Run& run) const;
 
     LessonPlayer player_;
     LessonHost& host_;
     LessonHost::Run solution_;
+    /// The runs that other settings have given in this step, since the student can return to any.
+    std::vector<std::pair<Attempt, std::vector<std::string>>> searched_;
     std::optional<std::size_t> followed_step_;
     bool has_shown_solution_ = false;  // in this step
     bool is_testing_claim_ = false;

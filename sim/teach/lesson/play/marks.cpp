@@ -2,20 +2,26 @@
 
 #include "core/base/printable.h"
 #include "sim/teach/lesson/model/caption.h"
+#include "sim/teach/lesson/model/lab.h"
+#include "sim/teach/lesson/play/progress_json.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 
 namespace brokerscope::sim::lesson {
 
 Mark mark_of(const Progress& progress, std::string_view path) {
-    Mark mark{.name = progress.name};
+    Mark mark{
+        .name = progress.name, .student = normal_student_id(progress.student), .answers = progress};
     if (mark.name.empty()) mark.name = std::filesystem::path(path).stem().generic_string();
     for (const auto& [id, lesson] : progress.lessons) {
+        if (id.contains('@')) continue;  // a lab counts only by its replay
         if (lesson.finished) ++mark.finished;
         for (const StepRecord& step : lesson.steps) {
+            if (step.revealed) ++mark.revealed;
             if (step.right) ++mark.answered;
             if (step.right.value_or(false)) ++mark.right;
             if (step.reached) ++mark.reached;
@@ -33,25 +39,92 @@ std::string marks_table(const std::vector<Mark>& marks, std::string_view languag
         const std::string name = core::printable(raw_name);
         return name + std::string(widest - std::min(widest, length_of(name)), ' ');
     };
-    std::string table = is_chinese ? padded("") + "  学完  答对      提示  挑战\n"
-                                   : padded("") + "  lessons  correct    hints  challenges\n";
+    std::string table =
+        is_chinese ? padded("") + "  学完  答对      提示  挑战  看答案  实验\n"
+                   : padded("") + "  lessons  correct    hints  challenges  revealed  labs\n";
     for (const Mark& mark : marks) {
+        if (!mark.is_graded) {
+            table += padded(mark.name) + (is_chinese ? "  未评分\n" : "  NOT GRADED\n");
+            continue;
+        }
         const std::string right = fmt::format("{} of {}", mark.right, mark.answered);
-        table += is_chinese ? fmt::format("{}  {:>4}  {:>3}/{:<3}  {:>4}  {:>4}\n",
-                                          padded(mark.name), mark.finished, mark.right,
-                                          mark.answered, mark.hints, mark.reached)
-                            : fmt::format("{}  {:>7}  {:<9}  {:>5}  {:>10}\n", padded(mark.name),
-                                          mark.finished, right, mark.hints, mark.reached);
+        table += is_chinese
+                     ? fmt::format("{}  {:>4}  {:>3}/{:<3}  {:>4}  {:>4}  {:>6}", padded(mark.name),
+                                   mark.finished, mark.right, mark.answered, mark.hints,
+                                   mark.reached, mark.revealed)
+                     : fmt::format("{}  {:>7}  {:<9}  {:>5}  {:>10}  {:>8}", padded(mark.name),
+                                   mark.finished, right, mark.hints, mark.reached, mark.revealed);
+        table += fmt::format("  {}{}{}{}\n", mark.labs_passed(), is_chinese ? "/" : " of ",
+                             mark.labs.size(),
+                             mark.problem.empty() ? "" : "  " + core::printable(mark.problem));
     }
     return table;
 }
 
+std::size_t Mark::labs_passed() const {
+    return static_cast<std::size_t>(std::ranges::count_if(labs, &LabMark::has_passed));
+}
+
 std::string marks_csv(const std::vector<Mark>& marks) {
-    std::string table = "name,finished,answered,right,hints,challenges\n";
-    for (const Mark& mark : marks)
-        table += fmt::format("{},{},{},{},{},{}\n", csv_field(core::printable(mark.name)),
-                             mark.finished, mark.answered, mark.right, mark.hints, mark.reached);
-    return table;
+    const auto field = [](const std::string& text) { return csv_field(core::printable(text)); };
+    std::string table =
+        "name,finished,answered,right,hints,challenges,revealed,labs,student,problem";
+    if (!marks.empty())
+        for (const LabMark& lab : marks.front().labs) table += "," + field(lab.id);
+    for (const Mark& mark : marks) {
+        table += "\n" + field(mark.name);
+        // Empty cells, because a zero would look like a grade.
+        for (const std::size_t count : {mark.finished, mark.answered, mark.right, mark.hints,
+                                        mark.reached, mark.revealed, mark.labs_passed()})
+            table += mark.is_graded ? fmt::format(",{}", count) : ",";
+        table += fmt::format(",{},{}", field(mark.student), field(mark.problem));
+        for (const LabMark& lab : mark.labs)
+            table += !mark.is_graded ? "," : lab.has_passed ? ",1" : ",0";
+    }
+    return table + "\n";
+}
+
+std::string marks_json(const std::vector<Mark>& marks) {
+    auto json = nlohmann::ordered_json::array();
+    for (const Mark& mark : marks) {
+        auto labs = nlohmann::ordered_json::array();
+        for (const LabMark& lab : mark.labs)
+            labs.push_back({{"id", lab.id}, {"passed", lab.has_passed}, {"why", lab.why}});
+        json.push_back({{"name", mark.name},
+                        {"finished", mark.finished},
+                        {"answered", mark.answered},
+                        {"right", mark.right},
+                        {"hints", mark.hints},
+                        {"challenges", mark.reached},
+                        {"revealed", mark.revealed},
+                        {"student", mark.student},
+                        {"labs", labs},
+                        {"graded", mark.is_graded},
+                        {"problem", mark.problem}});
+    }
+    return document_text(json);
+}
+
+std::string gradescope_json(const Mark& mark) {
+    auto tests = nlohmann::ordered_json::array();
+    for (const LabMark& lab : mark.labs)
+        tests.push_back({{"name", lab.id},
+                         {"score", lab.has_passed ? 1 : 0},
+                         {"max_score", 1},
+                         {"status", lab.has_passed ? "passed" : "failed"},
+                         {"output", mark.is_graded ? lab.why : "not graded"}});
+    // Without "text", Gradescope would take a student's words for HTML.
+    return document_text(
+        {{"score", mark.labs_passed()},
+         {"output",
+          !mark.problem.empty()
+              ? mark.problem
+              : fmt::format(
+                    "Student ID: {}. Quizzes, which earn no points: {} of {} correct, {} revealed.",
+                    mark.student, mark.right, mark.answered, mark.revealed)},
+         {"output_format", "text"},
+         {"test_output_format", "text"},
+         {"tests", tests}});
 }
 
 }  // namespace brokerscope::sim::lesson

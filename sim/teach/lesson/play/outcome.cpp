@@ -60,6 +60,16 @@ public:
         return lines;
     }
 
+    std::vector<Line> of_new_terms() const {
+        std::vector<Line> lines;
+        if (!screen_.new_terms.empty())
+            lines.push_back({say({"New terms in this lesson ({}):", "本课的新术语（{} 个）："},
+                                 screen_.new_terms.size())});
+        for (const auto& [name, text] : screen_.new_terms)
+            lines.push_back({toned(Tone::strong, say({"{}:", "{}："}, name)), verbatim(text)});
+        return lines;
+    }
+
 private:
     static Phrase verbatim(std::string_view text) { return {{{std::string(text), {}}}}; }
     static Phrase toned(Tone tone, Phrase phrase) { return {std::move(phrase.runs), tone}; }
@@ -153,6 +163,14 @@ private:
                 : scene::Bilingual{"✓ This solution reaches the goal.", "✓ 这种解法达成了目标。"};
         add(judged.reached ? toned(Tone::good, say(reached))
                            : toned(Tone::mistake, say({"✗ Not yet.", "✗ 还没达成。"})));
+        if (judged.searched_runs > 0)
+            lines.back().push_back(say(
+                judged.goal_holds
+                    ? scene::Bilingual{"The fault search found nothing in {} runs.",
+                                       "故障搜索运行了 {} 次，没有发现问题。"}
+                    : scene::Bilingual{"The stage shows run {} of the fault search, which fails.",
+                                       "舞台上是故障搜索的第 {} 次运行，它出了问题。"},
+                judged.searched_runs));
         for (const Finding& finding : judged.goal)
             lines.push_back({finding.holds ? toned(Tone::good, verbatim("✓"))
                                            : toned(Tone::mistake, verbatim("✗")),
@@ -190,7 +208,7 @@ std::vector<Line> outcome_lines(const Screen& screen, const Cursor& playhead,
 
 std::vector<Line> challenge_lines(const Screen& screen, std::string_view how_to_act,
                                   const std::string* searching, std::string_view language) {
-    if (!screen.tries) return {};
+    if (!screen.tries) return OutcomeWords(screen, language).of_new_terms();
     return OutcomeWords(screen, language).of_challenge(how_to_act, searching);
 }
 

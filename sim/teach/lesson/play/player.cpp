@@ -65,8 +65,7 @@ void LessonPlayer::tell() {
     phase_ = Phase::told;
     StepRecord& record = records_[step_];
     record.told = true;
-    const bool answered = !record.chosen.empty() || record.number || !record.pointed.empty();
-    if (answered) record.right = judge_answer();
+    if (lesson().steps[step_].question() != nullptr && !record.right) record.revealed = true;
 }
 
 void LessonPlayer::arrived() {
@@ -209,6 +208,7 @@ bool LessonPlayer::point(std::string entity) {
 
 bool LessonPlayer::pass() {
     if (phase_ == Phase::trying && !judged_ && !challenge()->impossible.empty()) {
+        records_[step_].revealed = true;
         tell();
         return true;
     }
@@ -219,6 +219,11 @@ bool LessonPlayer::pass() {
 
 /// From an answer to its outcome.
 void LessonPlayer::set_out() {
+    // Now, because the outcome can be seen before the run reaches its stop.
+    StepRecord& record = records_[step_];
+    record.revealed |= record.chosen.empty() && !record.number && record.pointed.empty();
+    if (!record.chosen.empty() || record.number || !record.pointed.empty())
+        record.right = judge_answer();
     const PreparedStep& prepared = *now();
     jump_ = false;
     yours_.reset();
@@ -251,11 +256,23 @@ void LessonPlayer::student_acted(std::shared_ptr<const Recording> branch, bool s
         exploration_.reset();
         judged_seen_ = false;
         phase_ = Phase::trying;
-        if (!shown) ++records_[step_].attempts;
+        StepRecord& record = records_[step_];
+        if (!shown) ++record.attempts;
+        record.revealed |= shown && !record.reached;
+        if (lesson().lab && !record.reached) {
+            record.moves = moves_in(*yours_, sets_);
+            record.reached = judged_->reached;
+        }
         return;
     }
     const auto& until = lesson().steps[step_].until;
     stop_in_yours_ = until ? find_stop(*until, *yours_) : std::nullopt;
+}
+
+void LessonPlayer::student_tried(const Attempt& attempt) {
+    student_acted(attempt.run);
+    judged_ = attempt.judged;
+    records_[step_].reached |= attempt.judged.reached;
 }
 
 std::int32_t LessonPlayer::acts_done(core::Instant moment) const {

@@ -14,6 +14,7 @@
 
 #include "sim/teach/lesson/challenge/challenge.h"
 #include "sim/teach/lesson/challenge/exploration.h"
+#include "sim/teach/lesson/challenge/lab_attempt.h"
 #include "sim/tell/scene/figure_chart.h"
 #include "sim/tell/stage/options.h"
 
@@ -105,6 +106,9 @@ struct Screen {
     bool can_go_on = false;
     bool can_go_back = false;
     stage::Options staging;
+    bool is_lab = false;
+    std::vector<std::pair<std::string, std::string>>
+        new_terms;  ///< names and definitions, at the first step
 };
 
 /// What the person did in a step: for the file of progress.
@@ -118,6 +122,8 @@ struct StepRecord {
     std::int32_t attempts = 0;
     bool reached = false;
     bool said_impossible = false;
+    bool revealed = false;  ///< its answer or solution was shown before the student gave one
+    Moves moves = {};       ///< in a lab: of the first attempt that succeeded, or else of the last
 };
 
 class LessonPlayer {
@@ -173,6 +179,8 @@ public:
     /// The person acted: in a challenge the run is judged, else it is a branch called yours and the
     /// lesson waits. `shown`: it is the lesson's own solution, and nobody's merit.
     void student_acted(std::shared_ptr<const Recording> branch, bool shown = false);
+    /// The same for an attempt that was checked with a fault search.
+    void student_tried(const Attempt& attempt);
     /// Of a challenge: settings (`PATH=VALUE`) that the next run of the person's has otherwise.
     void choose_settings(std::vector<std::string> sets) { sets_ = std::move(sets); }
     const std::vector<std::string>& chosen_settings() const { return sets_; }

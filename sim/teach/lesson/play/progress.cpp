@@ -1,5 +1,7 @@
 #include "sim/teach/lesson/play/progress.h"
 
+#include "sim/teach/lesson/model/lab.h"
+#include "sim/teach/lesson/model/tracks.h"
 #include "sim/teach/lesson/play/progress_json.h"
 
 #include <fmt/format.h>
@@ -15,6 +17,10 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+constexpr std::array text_fields{std::pair("name", &Progress::name),
+                                 std::pair("student", &Progress::student),
+                                 std::pair("track", &Progress::track)};
+
 Json write(const StepRecord& record) {
     Json json;
     json["told"] = record.told;
@@ -26,6 +32,9 @@ Json write(const StepRecord& record) {
     if (record.attempts > 0) json["attempts"] = record.attempts;
     if (record.reached) json["reached"] = true;
     if (record.said_impossible) json["said_impossible"] = true;
+    if (record.revealed) json["revealed"] = true;
+    if (!record.moves.actions.empty()) json["actions"] = record.moves.actions;
+    if (!record.moves.settings.empty()) json["settings"] = record.moves.settings;
     return json;
 }
 
@@ -54,13 +63,18 @@ StepRecord read(const Json& json) {
     record.attempts = static_cast<std::int32_t>(count(json, "attempts") % 1'000'000);
     record.reached = flag(json, "reached");
     record.said_impossible = flag(json, "said_impossible");
+    record.revealed = flag(json, "revealed");
+    for (const auto& [key, into] : {std::pair("actions", &record.moves.actions),
+                                    std::pair("settings", &record.moves.settings)})
+        for (const Json& one : json.value(key, Json::array()))
+            if (one.is_string()) into->push_back(one.get<std::string>());
     return record;
 }
 
 /// All that `write` may say of a step.
-constexpr std::array<std::string_view, 9> step_keys{"told",     "chosen",  "number",
-                                                    "pointed",  "right",   "hints",
-                                                    "attempts", "reached", "said_impossible"};
+constexpr std::array<std::string_view, 12> step_keys{
+    "told",     "chosen",  "number",          "pointed",  "right",   "hints",
+    "attempts", "reached", "said_impossible", "revealed", "actions", "settings"};
 
 /// Adds what `from` holds under keys that `into` does not have.
 void keep_others(Json& into, const Json& from) {
@@ -84,16 +98,6 @@ void keep_lesson(Json& into, const Json& from) {
         keep_step(into["steps"][i], (*steps)[i]);
 }
 
-std::string answer_text(const StepRecord& record) {
-    if (!record.chosen.empty()) {
-        std::vector<std::size_t> from_one = record.chosen;
-        for (std::size_t& chosen : from_one) ++chosen;
-        return fmt::format("{}", fmt::join(from_one, " "));
-    }
-    if (record.number) return fmt::format("{}", *record.number);
-    return record.pointed;
-}
-
 }  // namespace
 
 std::string csv_field(const std::string& text) {
@@ -108,15 +112,39 @@ std::string csv_field(const std::string& text) {
 }
 
 bool Progress::finished(std::string_view lesson) const {
-    const auto at = lessons.find(lesson);
+    auto at = lessons.find(lesson);
+    if (at == lessons.end()) at = lessons.find(lab_key(lesson, student));
     return at != lessons.end() && at->second.finished;
 }
 
 void Progress::note(const LessonPlayer& player) {
-    LessonProgress& progress = lessons[player.lesson().id];
-    progress.finished = progress.finished || player.finished();
+    const Lesson& lesson = player.lesson();
+    LessonProgress& progress =
+        lessons[lesson.lab ? lab_key(lesson.id, lesson.lab->student) : lesson.id];
     progress.step = player.finished() ? 0 : player.step();
-    progress.steps = player.records();
+    progress.steps.resize(std::max(progress.steps.size(), player.records().size()));
+    for (std::size_t i = 0; i < player.records().size(); ++i) {
+        StepRecord& kept = progress.steps[i];
+        StepRecord now = kept.right || kept.reached || kept.revealed ? kept : player.records()[i];
+        now.told = kept.told || player.records()[i].told;
+        now.hints = std::max(now.hints, kept.hints);
+        if (now.attempts == 0) now.moves = kept.moves;
+        now.attempts = std::max(now.attempts, kept.attempts);
+        kept = std::move(now);
+    }
+    // Skipping a lab's task does not finish it.
+    progress.finished |=
+        lesson.lab ? progress.steps.back().reached || progress.steps.back().right.has_value()
+                   : player.finished();
+}
+
+std::string lab_key(std::string_view lab, std::string_view student) {
+    return fmt::format("{}@{}", lab, normal_student_id(student));
+}
+
+Lesson as_taken(const Lesson& lesson, const Library& library, const Progress& progress) {
+    return lesson.lab ? for_student(lesson, progress.student)
+                      : in_track(library, lesson, progress.track);
 }
 
 std::string Progress::to_json() const {
@@ -136,8 +164,13 @@ std::string Progress::to_json() const {
             keep_lesson(lesson, *at);
     }
     keep_others(json, before);
-    if (name.empty()) json.erase("name");
-    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+    for (const auto& [key, field] : text_fields) {
+        if ((this->*field).empty())
+            json.erase(key);
+        else
+            json[key] = this->*field;
+    }
+    return document_text(json);
 }
 
 std::string Progress::to_csv() const {
@@ -159,8 +192,9 @@ std::expected<Progress, std::string> Progress::from_json(std::string_view text) 
         return std::unexpected("not a progress file");
     Progress progress;
     progress.file = text;
-    if (const auto name = json.find("name"); name != json.end() && name->is_string())
-        progress.name = name->get<std::string>();
+    for (const auto& [key, field] : text_fields)
+        if (const auto at = json.find(key); at != json.end() && at->is_string())
+            progress.*field = at->get<std::string>();
     const auto lessons = json.find("lessons");
     if (lessons == json.end() || !lessons->is_object()) return progress;
     for (const auto& [id, entry] : lessons->items()) {
@@ -173,6 +207,16 @@ std::expected<Progress, std::string> Progress::from_json(std::string_view text) 
                 if (step.is_object()) lesson.steps.push_back(read(step));
     }
     return progress;
+}
+
+std::string answer_text(const StepRecord& record) {
+    if (!record.chosen.empty()) {
+        std::vector<std::size_t> from_one = record.chosen;
+        for (std::size_t& chosen : from_one) ++chosen;
+        return fmt::format("{}", fmt::join(from_one, " "));
+    }
+    if (record.number) return fmt::format("{}", *record.number);
+    return record.pointed;
 }
 
 }  // namespace brokerscope::sim::lesson

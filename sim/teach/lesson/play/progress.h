@@ -4,6 +4,7 @@
 // Products of several versions may use the same file: what one of them does not know in it, it
 // writes back as it was.
 
+#include "sim/teach/lesson/model/load.h"
 #include "sim/teach/lesson/play/player.h"
 
 #include <cstdint>
@@ -22,12 +23,14 @@ struct LessonProgress {
 };
 
 struct Progress {
-    std::map<std::string, LessonProgress, std::less<>> lessons;  ///< by id
-    std::string name;  ///< whose it is; empty: nobody said
-    std::string file;  ///< as it was read: `to_json` keeps what it holds beyond all this
+    std::map<std::string, LessonProgress, std::less<>> lessons;  ///< by ID; a lab's by `lab_key`
+    std::string name;          ///< whose it is; empty: nobody said
+    std::string file;          ///< as it was read: `to_json` keeps what it holds beyond all this
+    std::string student = {};  ///< the ID that selects the variants of labs
+    std::string track = {};    ///< the one that the student follows
 
     bool finished(std::string_view lesson) const;
-    /// Takes over what the player knows.
+    /// Adds what the player knows. A question counts at first sight, so that is never replaced.
     void note(const LessonPlayer& player);
 
     std::string to_json() const;
@@ -39,5 +42,13 @@ struct Progress {
 
 /// A field of a table: in quotes if it must be, and never a formula.
 std::string csv_field(const std::string& text);
+
+/// `LAB@STUDENT`, so that a mistyped ID loses no work.
+std::string lab_key(std::string_view lab, std::string_view student);
+/// The lesson as this student takes it: in their track, or in their variant.
+Lesson as_taken(const Lesson& lesson, const Library& library, const Progress& progress);
+
+/// Choices count from 1.
+std::string answer_text(const StepRecord& record);
 
 }  // namespace brokerscope::sim::lesson

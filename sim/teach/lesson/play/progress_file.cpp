@@ -32,6 +32,10 @@ constexpr FieldType counts_type{"a list of answer numbers", [](const Json& v) {
                                     return v.is_array() &&
                                            std::all_of(v.begin(), v.end(), count_type.matches);
                                 }};
+constexpr FieldType strings_type{"a list of strings", [](const Json& v) {
+                                     return v.is_array() &&
+                                            std::all_of(v.begin(), v.end(), string_type.matches);
+                                 }};
 // A web page stores whatever number was typed, and null for one that JSON cannot represent.
 constexpr FieldType number_type{"a number",
                                 [](const Json& v) { return v.is_number() || v.is_null(); }};
@@ -42,19 +46,22 @@ struct ProgressField {
     bool required = false;
 };
 
-constexpr std::array<ProgressField, 2> file_fields{
-    {{"name", string_type}, {"lessons", object_type, true}}};
+constexpr std::array<ProgressField, 3> file_fields{
+    {{"name", string_type}, {"student", string_type}, {"lessons", object_type, true}}};
 constexpr std::array<ProgressField, 3> lesson_fields{
     {{"finished", boolean_type}, {"step", count_type}, {"steps", list_type, true}}};
-constexpr std::array<ProgressField, 9> step_fields{{{"told", boolean_type},
-                                                    {"chosen", counts_type},
-                                                    {"number", number_type},
-                                                    {"pointed", string_type},
-                                                    {"right", boolean_type},
-                                                    {"hints", count_type},
-                                                    {"attempts", count_type},
-                                                    {"reached", boolean_type},
-                                                    {"said_impossible", boolean_type}}};
+constexpr std::array<ProgressField, 12> step_fields{{{"told", boolean_type},
+                                                     {"chosen", counts_type},
+                                                     {"number", number_type},
+                                                     {"pointed", string_type},
+                                                     {"right", boolean_type},
+                                                     {"hints", count_type},
+                                                     {"attempts", count_type},
+                                                     {"reached", boolean_type},
+                                                     {"said_impossible", boolean_type},
+                                                     {"revealed", boolean_type},
+                                                     {"actions", strings_type},
+                                                     {"settings", strings_type}}};
 
 /// Unknown keys are allowed: a later release may add some without changing the version.
 std::optional<std::string> find_bad_field(const Json& object,

@@ -14,4 +14,9 @@ inline constexpr std::size_t progress_format_version = 1;
 /// overflow the stack.
 nlohmann::ordered_json parse_progress_json(std::string_view text);
 
+/// Indented, and valid UTF-8 even if a name is not.
+inline std::string document_text(const nlohmann::ordered_json& json) {
+    return json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+}
+
 }  // namespace brokerscope::sim::lesson

@@ -60,6 +60,24 @@ scene::FigureChart gain_of(const Try& challenge, const Recording& before, const 
                      bar({"After the change", "改之后"}, is)}};
 }
 
+/// Each bar shows how far a symptom is from its value without a fault.
+scene::FigureChart symptoms_of(const PreparedStep& step, std::string_view language) {
+    scene::FigureChart chart{
+        .title = std::string(scene::Bilingual{"Symptoms: a longer bar is further from normal",
+                                              "症状：条越长，离正常值越远"}
+                                 .in(language))};
+    for (const Figure& figure : step.symptoms) {
+        const FigureRow row = row_of(figure, language);
+        const auto [less, more] = std::minmax(figure.first, figure.second);
+        chart.bars.push_back(
+            {fmt::format(
+                 fmt::runtime(scene::Bilingual{"{} (normally {})", "{}（正常为 {}）"}.in(language)),
+                 row.name, row.first),
+             row.second, more <= 0 ? 0 : (more - less) * 100 / more});
+    }
+    return chart;
+}
+
 /// A question that no run decides: it has no stop and no chart, and its answers are fixed.
 bool is_conceptual(const Step& step) {
     const auto* ask = std::get_if<Ask>(&step.what);
@@ -109,6 +127,10 @@ std::optional<std::size_t> LessonPlayer::charted() const {
 }
 
 void LessonPlayer::fill_chart(Screen& screen, std::string_view language) const {
+    if (phase_ == Phase::asking && !now()->symptoms.empty()) {
+        screen.chart = symptoms_of(*now(), language);
+        return;
+    }
     const auto charted = this->charted();
     if (!charted) return;
     const PreparedStep& drawn = prepared_->steps[*charted];
@@ -137,6 +159,10 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     screen.title = lesson().title.in(language);
     screen.can_go_back = step_ > 0 || (phase_ == Phase::told && now()->stop != now()->begin);
     screen.can_go_on = phase_ != Phase::asking && phase_ != Phase::finished;
+    screen.is_lab = lesson().lab.has_value();
+    for (const std::string& id : lesson().new_terms)
+        if (const Term* term = glossary.find(id); term != nullptr && step_ == 0)
+            screen.new_terms.emplace_back(term->name(language), term->text(language));
     fill_chart(screen, language);
     screen.staging = staging_of(lesson(), pictured_step(), phase_ == Phase::asking);
     if (phase_ != Phase::trying) screen.staging.tools.emplace();
@@ -213,19 +239,23 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
     // The goal is a line of its own.
     const auto goal = hold_against(attempt->goal, *prepared_->runs[now()->run]);
     screen.caption.push_back({.text = "\n" + goal_sentence(goal, language)});
+    if (const std::optional<Search>& search = attempt->search)
+        screen.caption.push_back(
+            {.text = goal_sentence(hold_against(search->expect, *prepared_->runs[now()->run]),
+                                   language, {" In the fault search: {}.", "在故障搜索中：{}。"})});
     screen.allowed = attempt->allowed;
     screen.choices = attempt->settings;
     screen.chosen = sets_;
     screen.acts_max = attempt->acts_max;
     screen.attempts = records_[step_].attempts;
     screen.being_judged = on_its_way();
-    screen.may_say_impossible = phase_ == Phase::trying;
+    screen.may_say_impossible = phase_ == Phase::trying && !screen.is_lab;
     if (judged_seen_ && (shown_ || !exploration_)) screen.judged = judged_;
     if (exploration_) screen.explored = sentence_of(*exploration_, language);
     if (phase_ != Phase::told) return;
     screen.debrief = runs(attempt->impossible.empty() ? attempt->debrief : attempt->impossible);
     // What an act has done is seen in the world; what a setting has done to a figure is not.
-    if (yours_ != nullptr && !sets_.empty())
+    if (yours_ != nullptr && !sets_.empty() && !screen.is_lab)
         screen.chart = gain_of(*attempt, *prepared_->runs[now()->run], *yours_, language);
 }
 

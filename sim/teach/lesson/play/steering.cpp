@@ -16,10 +16,6 @@ namespace {
 
 Position position_of(const Stop& stop) { return {stop.event, stop.time}; }
 
-double factor_of(Pace pace) {
-    return pace == Pace::slow ? 1.0 / 3 : pace == Pace::express ? express_pace : 1;
-}
-
 /// First what the action does, as it happens; then quickly to its result.
 void play_action(const LessonPlayer& player, Playhead& playhead, const Position& end,
                  bool is_solution) {
@@ -147,6 +143,10 @@ scenario::Text refusal_of(const LessonPlayer& player, const Playhead& playhead,
         {{"en", fmt::format("You have used all {} actions. Press Ctrl+Z to undo the last one.",
                             challenge->acts_max)},
          {"zh", fmt::format("{} 次操作已经用完。按 Ctrl+Z 撤销最后一次。", challenge->acts_max)}}};
+}
+
+double factor_of(Pace pace) {
+    return pace == Pace::slow ? 1.0 / 3 : pace == Pace::express ? express_pace : 1;
 }
 
 }  // namespace brokerscope::sim::lesson

@@ -38,4 +38,7 @@ bool can_be_an_answer(std::string_view entity);
 scenario::Text refusal_of(const LessonPlayer& player, const Playhead& playhead,
                           std::string_view act, std::string_view entity);
 
+/// How many times the ordinary speed it is.
+double factor_of(Pace pace);
+
 }  // namespace brokerscope::sim::lesson

@@ -5,6 +5,7 @@
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
+#include "sim/teach/lesson/model/tracks.h"
 #include "sim/teach/lesson/model/written_text.h"
 #include "sim/teach/lesson/publish/page_names.h"
 
@@ -21,10 +22,11 @@ namespace brokerscope::sim::lesson {
 namespace {
 
 std::string deflated(const std::string& text) {
-    uLongf size = compressBound(text.size());
+    uLongf size = compressBound(static_cast<uLong>(text.size()));
     std::string packed(size, '\0');
-    const int result = compress2(reinterpret_cast<Bytef*>(packed.data()), &size,
-                                 reinterpret_cast<const Bytef*>(text.data()), text.size(), 9);
+    const int result =
+        compress2(reinterpret_cast<Bytef*>(packed.data()), &size,
+                  reinterpret_cast<const Bytef*>(text.data()), static_cast<uLong>(text.size()), 9);
     ASSERT(result == Z_OK);
     packed.resize(size);
     return packed;
@@ -38,19 +40,38 @@ nlohmann::json json_of(const scenario::Text& text) {
     return {{"en", text.in("en")}, {"zh", text.in("zh")}};
 }
 
-/// JSON is also YAML.
-std::string course_file(const Course& course) {
-    nlohmann::json modules = nlohmann::json::array();
-    for (const Module& module : course.modules)
-        modules.push_back({{"id", module.id},
-                           {"title", json_of(module.title)},
-                           {"question", json_of(module.question)},
-                           {"lessons", module.lessons},
-                           {"further", module.further}});
-    return text_of({{"course", "site"}, {"title", json_of(course.title)}, {"modules", modules}});
+nlohmann::json json_of(const std::vector<Module>& modules) {
+    nlohmann::json json = nlohmann::json::array();
+    for (const Module& module : modules) {
+        json.push_back({{"id", module.id},
+                        {"title", json_of(module.title)},
+                        {"question", json_of(module.question)},
+                        {"lessons", module.lessons},
+                        {"further", module.further},
+                        {"labs", module.labs},
+                        {"discuss.minutes", module.discuss_minutes}});
+        if (!module.discuss.in("en").empty()) json.back()["discuss"] = json_of(module.discuss);
+    }
+    return json;
 }
 
-/// Included files are filled in, and secrets left out.
+/// JSON is also YAML.
+std::string course_file(const Course& course) {
+    nlohmann::json tracks = nlohmann::json::array();
+    for (const Track& track : course.tracks) {
+        tracks.push_back({{"id", track.id},
+                          {"title", json_of(track.title)},
+                          {"challenges", track.has_challenges}});
+        if (!track.summary.in("en").empty()) tracks.back()["summary"] = json_of(track.summary);
+        if (!track.modules.empty()) tracks.back()["modules"] = json_of(track.modules);
+    }
+    return text_of({{"course", "site"},
+                    {"title", json_of(course.title)},
+                    {"modules", json_of(course.modules)},
+                    {"tracks", tracks}});
+}
+
+/// Included files are filled in, and secrets and the solutions of labs left out.
 std::string published_text(const std::string& path) {
     return scenario::text_to_store(text_of_file(path).value_or(""), path);
 }
@@ -75,18 +96,18 @@ std::map<std::string, std::string> course_files(const Library& library, Site& si
         if (const auto text = text_of_file((root / name).generic_string()))
             bundle["library/" + name] = *text;
     std::map<std::string, std::size_t> own;
-    for (const Module& module : library.course.modules)
-        for (const auto* ids : {&module.lessons, &module.further})
-            for (const std::string& id : *ids) {
-                const Lesson* lesson = library.find(id);
-                if (lesson == nullptr || files.contains(page_name(id, "en"))) continue;
-                ++site.lessons;
-                for (const std::string_view language : course_languages)
-                    files[page_name(id, language)] = forwarding_page(language, "lesson=" + id);
-                if (lesson->is_own && own.try_emplace(lesson->path, own.size()).second)
-                    bundle[fmt::format("course/{}.yaml", own.size())] =
-                        published_text(lesson->path);
-            }
+    std::vector<Module> modules = library.course.modules;
+    for (const Track& track : library.course.tracks)
+        modules.insert(modules.end(), track.modules.begin(), track.modules.end());
+    for (const std::string& id : ids_in(modules)) {
+        const Lesson* lesson = library.find(id);
+        if (lesson == nullptr) continue;
+        ++(lesson->lab ? site.labs : site.lessons);
+        for (const std::string_view language : course_languages)
+            files[page_name(id, language)] = forwarding_page(language, "lesson=" + id);
+        if ((lesson->is_own || lesson->lab) && own.try_emplace(lesson->path, own.size()).second)
+            bundle[fmt::format("course/{}.yaml", own.size())] = published_text(lesson->path);
+    }
     files[home_of("zh")] = forwarding_page("zh", "course");
     files["course.bin"] = deflated(text_of(bundle));
     return files;

@@ -17,6 +17,7 @@ namespace brokerscope::sim::lesson {
 
 struct Site {
     std::size_t lessons = 0;
+    std::size_t labs = 0;
     std::uint64_t bytes = 0;
     std::vector<std::string> errors;  ///< lines; whatever they are about is left out
 };

@@ -108,4 +108,10 @@ double wrap_settings(Marks& pad, Rect area, const std::vector<Setting>& settings
     return at.y + row_height;
 }
 
+Layout Layout::of_slide(scene::Size window) {
+    Layout at(window, 0, true);
+    at.callout.y = at.transport.y = at.size.height - at.transport.height;
+    return at;
+}
+
 }  // namespace brokerscope::sim::sandbox

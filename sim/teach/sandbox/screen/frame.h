@@ -25,6 +25,8 @@ inline constexpr double control_height = 34;
 /// From top to bottom, before the picture is scaled by `factor`.
 struct Layout {
     Layout(scene::Size window, int settings_rows, bool is_presenting);
+    /// For a slide: the transport bar is at the bottom, with no callout and no settings.
+    static Layout of_slide(scene::Size window);
 
     double factor = 1;
     scene::Size size;

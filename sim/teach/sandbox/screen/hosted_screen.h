@@ -29,6 +29,7 @@ enum class Request : std::uint8_t {
 struct Preferences {
     bool reduces_motion = false;
     bool is_presenting = false;
+    bool is_slide = false;  ///< only the stage and the transport bar
 };
 
 struct Menu {

@@ -10,14 +10,19 @@ namespace brokerscope::sim::sandbox {
 
 scene::DrawList Screen::draw(const scene::Theme& theme, std::string_view language,
                              scene::Size size) const {
-    const Layout at(size, state_.shows_all_controls ? 2 : 1, state_.preferences.is_presenting);
+    const bool is_slide = state_.preferences.is_slide;
+    const Layout at = is_slide ? Layout::of_slide(size)
+                               : Layout(size, state_.shows_all_controls ? 2 : 1,
+                                        state_.preferences.is_presenting);
     scene::DrawList list{.size = at.size, .ground = theme.ground};
     Pad pad(list, theme, language, sandbox_, state_);
     const Rect top{margin, 6, at.callout.width, 60};
-    const double tools_end = draw_tools(pad, top);
+    const double tools_end = is_slide ? top.centre().x : draw_tools(pad, top);
     draw_scoreboard(pad, {tools_end, top.y, top.right() - tools_end, top.height});
     draw_board(pad, {margin, top.bottom(), top.width, at.callout.y - top.bottom() - 4});
-    if (std::holds_alternative<Walkthrough>(state_.subject)) {
+    if (is_slide) {
+        draw_transport(pad, at.transport, transport_of(pad));
+    } else if (std::holds_alternative<Walkthrough>(state_.subject)) {
         // The board keeps its place and its size.
         draw_transport(pad, at.callout, transport_of(pad));
         draw_explanation(pad, at.explanation, callout_of(pad).value_or(Callout{}));

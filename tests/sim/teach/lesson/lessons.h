@@ -45,4 +45,9 @@ inline Glossary the_glossary() {
         "glossary");
 }
 
+inline const Library& built_in_course() {
+    static const Library library = load_library(source_path("scenarios"));
+    return library;
+}
+
 }  // namespace brokerscope::sim::lesson

@@ -1,0 +1,77 @@
+// A page in a slide deck: live in an iframe, as an SVG picture, or as an animated GIF.
+
+import type { App } from './app.js'
+import type { Page } from './page.js'
+import { closeDialog, entry, showDialog } from './dialogs.js'
+import { h } from './dom.js'
+import { saveFile } from './files.js'
+import { fragmentOf } from './links.js'
+import { paint } from './painter.js'
+import { look, say } from './preferences.js'
+import type { Frame, Place } from './protocol.js'
+import { Stage } from './stage.js'
+
+const frameSeconds = 0.1
+const framesMax = 200
+/** The color of a GIF's pixel that stays as it was, which keeps the file small. */
+const unchanged = 255
+
+export function slidePage(app: App, place: Place): Page {
+  const stage = new Stage(app)
+  const onKey = (event: KeyboardEvent) => {
+    // With the focus in here, a presentation remote would not reach the deck. reveal.js takes these.
+    const method = { PageDown: 'next', PageUp: 'prev' }[event.key]
+    if (method) parent.postMessage(JSON.stringify({ method }), '*')
+    return Boolean(method) || stage.onKey(event)
+  }
+  return { element: h('main', 'slide', stage.element, !place.sandbox && stage.transport), stage, onKey }
+}
+
+/** Closing its dialog cancels it. */
+async function saveAnimation(app: App): Promise<void> {
+  const progress = h('progress', { max: framesMax, value: 0 })
+  const dialog = showDialog(say('Recording the animation…', '正在录制动画…'), progress)
+  const { GIFEncoder, applyPalette, quantize } = await import('./gifenc.js')
+  const [gif, canvas] = [GIFEncoder(), h('canvas')]
+  const context = canvas.getContext('2d', { willReadFrequently: true })
+  await app.remote.call({ do: 'start-film' })
+  let before = new Uint32Array()
+  for (let isLast = false; !isLast;) {
+    if (!dialog.open || !context) return
+    const frame = await app.remote.call<Frame>({ do: 'film', seconds: before.length && frameSeconds })
+    isLast = ++progress.value === framesMax || !frame.isMoving
+    paint(canvas, frame.panes, 1)
+    const { data, width, height } = context.getImageData(0, 0, canvas.width, canvas.height)
+    const palette = quantize(data, unchanged)
+    const [pixels, now] = [applyPalette(data, palette), new Uint32Array(data.buffer)]
+    for (let i = 0; i < before.length; ++i) if (before[i] === now[i]) pixels[i] = unchanged
+    before = now
+    while (palette.length <= unchanged) palette.push([0, 0, 0])
+    const delay = isLast ? 3000 : 1000 * frameSeconds
+    gif.writeFrame(pixels, width, height,
+      { palette, delay, transparent: true, transparentIndex: unchanged, dispose: 1 })
+  }
+  gif.finish()
+  closeDialog()
+  saveFile('brokerscope.gif', gif.bytes())
+}
+
+export async function showSlideOptions(app: App): Promise<void> {
+  const place = await app.remote.call<Place>({ do: 'slide' })
+  const query = `?embed&lang=${look.language}&theme=${look.theme}`
+  const src = new URL(query + await fragmentOf(place), location.href).href
+  const { outerHTML } = h('iframe', { src, width: '960', height: '540', title: 'Brokerscope' })
+  const code = h('textarea', { value: outerHTML, readOnly: true, rows: 4, ariaLabel: say('Embed code', '嵌入代码') })
+  // What real clients did fits in no link.
+  const live = place.file ? [] : [
+    h('p', 'quiet', say('Paste this into an HTML deck. It has only the stage and the transport bar.',
+      '把它粘贴到 HTML 幻灯片里。它只有舞台和播放条。')), code]
+  showDialog(say('For slides', '用于幻灯片'), ...live,
+    entry(say('Picture', '图片'), say('This moment, as SVG.', '此刻的画面，SVG 格式。'),
+      () => void app.command({ do: 'svg' })),
+    entry(say('Animation', '动画'), place.lesson ? say('This step, as GIF.', '这一步，GIF 格式。')
+      : say('The next 20 seconds, as GIF. To record what has happened, rewind first.',
+        '接下来的 20 秒，GIF 格式。要录下已经发生的事，请先回退。'),
+    () => void saveAnimation(app).catch(app.report)))
+  code.select()
+}

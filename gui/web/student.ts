@@ -1,0 +1,13 @@
+// What the student says about themselves: a name, an ID and a track.
+
+import type { App } from './app.js'
+import { answersKey, store } from './preferences.js'
+
+/** Returns the answer file. */
+export async function describeStudent(
+  app: App, fields: { name?: string, student?: string, track?: string },
+): Promise<string> {
+  const { text } = await app.remote.call<{ text: string }>({ do: 'answers', ...fields })
+  store(answersKey, text)
+  return text
+}

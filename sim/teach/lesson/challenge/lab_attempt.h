@@ -1,0 +1,34 @@
+#pragma once
+// Runs and checks an attempt at a lab, for the student and again for the teacher.
+
+#include "sim/teach/lesson/challenge/challenge.h"
+
+namespace brokerscope::sim::lesson {
+
+/// What a student has done in a challenge.
+struct Moves {
+    std::vector<std::string> actions = {};   ///< each as an entry of `faults`
+    std::vector<std::string> settings = {};  ///< `PATH=VALUE`
+    friend auto operator<=>(const Moves&, const Moves&) = default;
+};
+
+Moves moves_in(const Recording& run, std::vector<std::string> settings);
+
+struct Attempt {
+    Judged judged;
+    /// If the fault search has found a failure, it is that run.
+    std::shared_ptr<const Recording> run;
+};
+
+/// Gets the share that is done. False interrupts the work, whose error is then empty.
+using OnProgress = std::function<bool(double)>;
+
+/// Fails on a move that the screen does not offer, such as one crash of three brokers. Pre: `lab`
+/// is a student's variant, and its task is a challenge.
+std::expected<Attempt, std::string> replay(const Lesson& lab, const Moves& moves,
+                                           const OnProgress& go_on);
+
+/// The lab's own solution, as a student would click it. The same precondition holds.
+std::expected<Moves, std::string> solution_moves(const Lesson& lab);
+
+}  // namespace brokerscope::sim::lesson

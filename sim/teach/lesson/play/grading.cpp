@@ -1,0 +1,82 @@
+#include "sim/teach/lesson/play/grading.h"
+
+#include "sim/platform/crew.h"
+#include "sim/teach/lesson/model/challenge_words.h"
+#include "sim/teach/lesson/model/lab.h"
+
+#include <map>
+#include <tuple>
+
+namespace brokerscope::sim::lesson {
+
+namespace {
+
+/// Empty if the moves reach the goal.
+std::string why_missed(const Lesson& lab, const Moves& moves, std::string_view language) {
+    const auto attempt = replay(lab, moves, [](double) { return true; });
+    if (!attempt) return "it does not replay: " + attempt.error();
+    if (attempt->judged.reached) return {};
+    for (const Finding& finding : attempt->judged.goal)
+        if (!finding.holds) return goal_words(finding, language);
+    return "it uses more actions, or other targets, than the lab allows";
+}
+
+const StepRecord* task_record(const Mark& mark, const Lesson& lab) {
+    const auto found = mark.answers.lessons.find(lab_key(lab.id, mark.student));
+    return found == mark.answers.lessons.end() || found->second.steps.empty()
+               ? nullptr
+               : &found->second.steps.back();
+}
+
+}  // namespace
+
+bool grade_labs(std::vector<Mark>& marks, const std::vector<const Lesson*>& labs,
+                const Glossary& glossary, std::string_view language, const OnProgress& go_on) {
+    // By lab, variant and moves. Many students choose the same settings, whose search runs only
+    // once.
+    std::map<std::tuple<std::size_t, std::uint64_t, Moves>, std::vector<LabMark*>> waiting;
+    for (Mark& mark : marks) {
+        mark.labs.assign(labs.size(), {});
+        for (std::size_t i = 0; i < labs.size(); ++i) {
+            LabMark& result = mark.labs[i];
+            result.id = labs[i]->id;
+            const StepRecord* record = task_record(mark, *labs[i]);
+            if (record == nullptr) continue;
+            const Lesson own = for_student(*labs[i], mark.student);
+            if (const Question* question = own.steps.back().question(); question == nullptr) {
+                result.is_attempted = record->moves != Moves{};
+                if (result.is_attempted)
+                    waiting[{i, variant_number(*labs[i], mark.student), record->moves}].push_back(
+                        &result);
+            } else if (record->revealed) {
+                result = {own.id, true, false, "the answer was revealed"};
+            } else if (record->chosen.size() == 1 && record->chosen[0] < question->answers.size()) {
+                const Answer& answer = question->answers[record->chosen[0]];
+                const bool is_right = std::holds_alternative<Always>(answer.right);
+                result = {own.id, true, is_right,
+                          is_right ? "" : plain(runs_of(answer.text, nullptr, glossary, language))};
+            }
+        }
+    }
+    const std::vector work(waiting.begin(), waiting.end());
+    std::size_t finished = 0;
+    do_apart(
+        work.size(), workers_of_this_machine(),
+        [&](std::uint64_t piece) {
+            const auto& [lab, variant, moves] = work[piece].first;
+            return why_missed(lab_variant(*labs[lab], variant), moves, language);
+        },
+        [&](const PieceDone* done) {
+            if (done != nullptr) {
+                ++finished;
+                for (LabMark* result : work[done->piece].second) {
+                    result->has_passed = !done->died && done->text.empty();
+                    result->why = (done->died ? "it does not replay: " : "") + done->text;
+                }
+            }
+            return go_on(static_cast<double>(finished) / static_cast<double>(work.size()));
+        });
+    return finished == work.size();
+}
+
+}  // namespace brokerscope::sim::lesson
