@@ -67,6 +67,8 @@ tracks:
         title: {en: "Three failures", zh: "三种故障"}
         question: {en: "What can go wrong between sending a record and processing it?", zh: "从发出消息到处理完，可能出什么错？"}
         lessons: [order-by-key, crash-before-commit, commit-first]
+        discuss: {en: "Which is worse for a payment: a loss or a duplicate?", zh: "对一笔付款来说，丢失和重复哪个更糟？"}
+        discuss.minutes: 1
   - id: class
     title: {en: "One class", zh: "一堂课"}
     summary: {en: "Why a queue, how it fails, and why Kafka is fast. The labs are homework.", zh: "为什么用队列、它怎样出错、Kafka 为什么快。实验留作作业。"}

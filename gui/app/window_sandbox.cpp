@@ -74,7 +74,12 @@ void MainWindow::addPageCommands() {
     };
     add(file, u"continue"_s, {"Open in sandbox", "在沙盒中打开"}, {Qt::CTRL | Qt::Key_Return},
         carry_over,
-        {.enabled = [this] { return open() && !workspace_.recording().was_served(); },
+        {.enabled =
+             [this] {  // It would show a hidden fault, and nothing done there is graded.
+                 const bool is_lab =
+                     lesson_->player() != nullptr && lesson_->player()->lesson().lab;
+                 return open() && !workspace_.recording().was_served() && !is_lab;
+             },
          .line_before = true});
     add(file, u"share"_s, {"Share link…", "分享链接…"}, {},
         [this] {

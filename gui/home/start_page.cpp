@@ -259,7 +259,7 @@ QWidget* StartPage::makeCourse() {
 
     column->addWidget(makeTracks());
     column->addWidget(makeModules());
-    column->addStretch();
+    column->addStretch(1);
     return scrolled(inside);
 }
 

@@ -83,6 +83,8 @@ export class LessonPage implements Page {
         ariaLabel: say('Your answer', '你的答案') })
     }
     this.lesson = lesson
+    // They would show the hidden fault of a lab.
+    for (const command of this.commands) command.hidden = lesson.isLab
     this.element.dataset.phase = lesson.phase
     this.element.dataset.step = String(lesson.step)
     const points = lesson.phase === 'asking' && lesson.kind === 'point'
@@ -123,7 +125,7 @@ export class LessonPage implements Page {
         : say(`Step ${step + 1} of ${steps}`, `第 ${step + 1} / ${steps} 步`)),
       h('span', 'dots',
         ...Array.from({ length: steps }, (_, i) => h('i', i <= step ? 'done' : ''))),
-      sandboxButton(this.app))
+      student === undefined && sandboxButton(this.app))
   }
 
   private showText(lesson: Lesson): void {

@@ -76,7 +76,8 @@ std::string unique_name(const std::string& prefix) {
 }  // namespace
 
 File File::open(const std::string& path, Mode mode, bool) {
-    return open_handle(path, mode == Mode::append ? GENERIC_WRITE : read_write, share_all,
+    return open_handle(path, mode == Mode::append ? FILE_APPEND_DATA | SYNCHRONIZE : read_write,
+                       share_all,
                        mode == Mode::create_new ? CREATE_NEW
                        : mode == Mode::create   ? OPEN_ALWAYS
                                                 : OPEN_EXISTING);

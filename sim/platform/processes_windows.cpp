@@ -125,8 +125,12 @@ void receive(std::span<char> into) {
         if ((count = read_standard_input(into)) == 0) exit_now(1, "");
 }
 
+/// Wine 8 names no owner, and takes seconds to list the connections, so it is asked only once.
+bool are_owners_hidden = false;
+
 template <class Table>
 ProcessId owner_in(ULONG family, std::uint16_t client_port, std::uint16_t server_port) {
+    if (are_owners_hidden) return 0;
     std::vector<std::byte> memory;
     DWORD size = 1 << 16, error = 0;
     do {
@@ -138,8 +142,11 @@ ProcessId owner_in(ULONG family, std::uint16_t client_port, std::uint16_t server
     const auto* table = reinterpret_cast<const Table*>(memory.data());
     for (const auto& row : std::span(&table->table[0], table->dwNumEntries))
         if (LOWORD(row.dwLocalPort) == htons(client_port) &&
-            LOWORD(row.dwRemotePort) == htons(server_port) && row.dwOwningPid != 0)
+            LOWORD(row.dwRemotePort) == htons(server_port) &&
+            (row.dwOwningPid != 0 || row.dwState == MIB_TCP_STATE_ESTAB)) {
+            are_owners_hidden = row.dwOwningPid == 0;
             return static_cast<ProcessId>(row.dwOwningPid);
+        }
     return 0;
 }
 

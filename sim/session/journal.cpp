@@ -1,6 +1,7 @@
 #include "sim/session/journal.h"
 
 #include "sim/judge/trace/whole_file.h"
+#include "sim/platform/files.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/run/guest_recording.h"
 #include "sim/run/run.h"
@@ -85,7 +86,7 @@ std::expected<Journal, std::string> Journal::begin(const std::string& path, Trac
     WholeFile beginning(path, WholeFile::Access::owner_only);
     (void)beginning.write(trace_beginning(header));
     if (const auto written = beginning.finish(); !written) return std::unexpected(written.error());
-    std::FILE* file = std::fopen(path.c_str(), "abe");
+    std::FILE* file = platform::File::open(path, platform::File::Mode::append).to_stream();
     if (file == nullptr)
         return std::unexpected(fmt::format("{}: cannot write: {}", path, std::strerror(errno)));
     // Without a buffer, a block is one system call, so SIGKILL seldom leaves a part of it.

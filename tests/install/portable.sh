@@ -15,6 +15,7 @@ if [ "$1" = windows-x86_64 ]; then
     program+=.exe emulator=wine
     export WINEPREFIX=$folder/wine WINEDEBUG=-all LC_ALL=C.UTF-8
     trap 'wineserver -k || true; rm -rf "$folder"' EXIT
+    export PYTEST_ADDOPTS='-k "not reports_have_the_place"' # its folder name has <>, which Windows forbids
     mkdir "$WINEPREFIX"
     # Its services would otherwise keep the first caller's pipes open.
     { wineserver -p && wine winecfg -v win10; } >/dev/null 2>&1

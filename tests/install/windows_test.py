@@ -37,7 +37,7 @@ def search(mode, *options):
 
 
 def test_an_early_commit_is_found():
-    with pytest.raises(AssertionError, match="missing"):
+    with pytest.raises(AssertionError, match="3 of 3 lost"):
         search('commits "first"')
 
 

@@ -230,10 +230,8 @@ TEST(Tidy, nothing_nondeterministic_is_named_in_core_and_sim) {
 TEST(Tidy, users_files_have_one_reader_and_one_writer) {
     // These open /proc, temporary files, or files that the same process has just written.
     const std::vector<std::string> exempt = {
-        "sim/scenario/input/",
-        "sim/live/",
-        "sim/platform/",
-        "sim/session/journal.cpp",
+        "sim/scenario/input/", "sim/live/", "sim/platform/",
+
         "sim/app/cli/serve_command.cpp",
         "sim/judge/trace/trace_file.cpp"};  // only the first bytes, to recognize a trace
     for (const SourceFile& file : product()) {

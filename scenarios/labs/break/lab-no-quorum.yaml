@@ -15,7 +15,7 @@ lesson:
   title: *title
   question: {en: "How many crashes can a controller quorum survive?", zh: "控制器仲裁能承受几次宕机？"}
   minutes: 10
-  show: {views: [stage], layers: [quorum]}
+  show: {views: [stage]}
   lab:
     vary:
       clients.shop.send.start: [1000ms, 3500ms, 6000ms, 8500ms, 11000ms, 13500ms, 16000ms, 18500ms]

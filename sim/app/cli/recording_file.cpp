@@ -54,15 +54,17 @@ void RecordingFile::report_journal_error(const std::string& error) const {
 
 bool RecordingFile::save() {
     run_.recorder().finish();
+    // Windows does not replace a file that is open.
+    const bool has_journal = journal_.has_value();
+    if (journal_path_ == path_) journal_.reset();
     if (const auto saved = spool_.save(header_); !saved) {
         report_problem(saved.error());
-        if (journal_)
+        if (has_journal)
             report_problem(
                 fmt::format("{} has an incomplete recording of this run", journal_path_));
         return false;
     }
     if (journal_path_ != path_) discard();
-    journal_.reset();
     return true;
 }
 

@@ -61,6 +61,7 @@ constexpr FigureName figure_names[] = {
     {"produce.latency.p99", "p99 ack latency", "99% 在此时间内成功"},
     {"produce.latency.max", "max ack latency", "全部在此时间内成功"},
     {"append.latency.p50", "median append latency", "写入一条通常用时"},
+    {"append.latency.max", "longest request at the leader", "请求在 Leader 上最长用时"},
     {"consume.latency.p50", "median delivery latency", "读到通常用时"},
     {"consume.latency.max", "max delivery latency", "读到最长用时"},
     {"produce.throughput", "records written per second", "每秒写入的消息"},

@@ -29,6 +29,7 @@ public:
         if (screen_.phase == Phase::told) line = judged_answer(cursor);
         std::vector<Line> lines;
         if (!line.empty()) lines.push_back(std::move(line));
+        if (screen_.judged && is_full_of_settings()) add_attempt(lines, *screen_.judged);
         for (const Runs* runs : {&screen_.reveal, &screen_.debrief})
             if (!runs->empty()) lines.push_back({Phrase{*runs}});
         return lines;
@@ -52,7 +53,7 @@ public:
         if (screen_.attempts == 0 && screen_.phase == Phase::trying && !screen_.being_judged &&
             !screen_.allowed.empty())
             lines.push_back({verbatim(how_to_act)});
-        if (screen_.judged) add_attempt(lines, *screen_.judged);
+        if (screen_.judged && !is_full_of_settings()) add_attempt(lines, *screen_.judged);
         if (searching != nullptr)
             lines.push_back({verbatim(*searching)});
         else if (!screen_.explored.empty() && !refuted)
@@ -71,6 +72,11 @@ public:
     }
 
 private:
+    /// Then the result goes below the task, where it needs no scrolling.
+    bool is_full_of_settings() const {
+        return screen_.is_lab && screen_.phase == Phase::trying && !screen_.choices.empty();
+    }
+
     static Phrase verbatim(std::string_view text) { return {{{std::string(text), {}}}}; }
     static Phrase toned(Tone tone, Phrase phrase) { return {std::move(phrase.runs), tone}; }
 
@@ -172,9 +178,10 @@ private:
                                        "舞台上是故障搜索的第 {} 次运行，它出了问题。"},
                 judged.searched_runs));
         for (const Finding& finding : judged.goal)
-            lines.push_back({finding.holds ? toned(Tone::good, verbatim("✓"))
-                                           : toned(Tone::mistake, verbatim("✗")),
-                             verbatim(goal_words(finding, language_))});
+            if (!finding.holds || !is_full_of_settings())
+                lines.push_back({finding.holds ? toned(Tone::good, verbatim("✓"))
+                                               : toned(Tone::mistake, verbatim("✗")),
+                                 verbatim(goal_words(finding, language_))});
         for (const ActUse& act : judged.acts) {
             if (act.vacuous)
                 add(say({"This action had no effect and does not count: {}.",

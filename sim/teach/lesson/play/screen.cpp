@@ -243,6 +243,8 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
         screen.caption.push_back(
             {.text = goal_sentence(hold_against(search->expect, *prepared_->runs[now()->run]),
                                    language, {" In the fault search: {}.", "在故障搜索中：{}。"})});
+    // The result names what is missed, and needs the space.
+    if (attempt->search && judged_seen_) screen.caption = runs(attempt->text);
     screen.allowed = attempt->allowed;
     screen.choices = attempt->settings;
     screen.chosen = sets_;
