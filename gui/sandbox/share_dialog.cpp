@@ -62,8 +62,10 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
     QObject::connect(embed, &QPushButton::clicked, dialog, [=, &workspace] {
         QUrl url(link->text());
         url.setQuery(toQt("embed&lang=" + workspace.language()));
-        finish(uR"(<iframe src="%1" width="960" height="540" title="Brokerscope"></iframe>)"_s.arg(
-            url.toString(QUrl::FullyEncoded).toHtmlEscaped()));
+        finish(
+            uR"(<iframe src="%1" width="960" height="540" title="Brokerscope" )"
+            uR"(frameborder="0"></iframe>)"_s.arg(
+                url.toString(QUrl::FullyEncoded).toHtmlEscaped()));
     });
     update();
     auto* rows = new QFormLayout(dialog);

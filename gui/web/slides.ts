@@ -5,6 +5,7 @@ import type { Page } from './page.js'
 import { closeDialog, entry, showDialog } from './dialogs.js'
 import { h } from './dom.js'
 import { saveFile } from './files.js'
+import { GIFEncoder, nearestColorIndex } from './gifenc.js'
 import { fragmentOf } from './links.js'
 import { paint } from './painter.js'
 import { look, say } from './preferences.js'
@@ -27,11 +28,22 @@ export function slidePage(app: App, place: Place): Page {
   return { element: h('main', 'slide', stage.element, !place.sandbox && stage.transport), stage, onKey }
 }
 
+/** The most frequent colors stay exact. A quantizer would blend them, and moving records would leave stains. */
+function changesOf(now: Uint32Array, before: Uint32Array) {
+  const counts = new Map<number, number>()
+  now.forEach((color, i) => { if (color !== before[i]) counts.set(color, (counts.get(color) ?? 0) + 1) })
+  const colors = [...counts].sort((a, b) => b[1] - a[1]).map(([color]) => color)
+  const rgb = (color = 0) => [color & 255, color >> 8 & 255, color >> 16 & 255]
+  const palette = Array.from({ length: unchanged }, (_, i) => rgb(colors[i]))
+  const places = new Map(colors.map(color => [color, nearestColorIndex(palette, rgb(color))]))
+  const pixels = new Uint8Array(now.map((color, i) => color === before[i] ? unchanged : places.get(color) ?? 0))
+  return { pixels, palette: [...palette, rgb()] }
+}
+
 /** Closing its dialog cancels it. */
 async function saveAnimation(app: App): Promise<void> {
   const progress = h('progress', { max: framesMax, value: 0 })
   const dialog = showDialog(say('Recording the animation…', '正在录制动画…'), progress)
-  const { GIFEncoder, applyPalette, quantize } = await import('./gifenc.js')
   const [gif, canvas] = [GIFEncoder(), h('canvas')]
   const context = canvas.getContext('2d', { willReadFrequently: true })
   await app.remote.call({ do: 'start-film' })
@@ -42,11 +54,9 @@ async function saveAnimation(app: App): Promise<void> {
     isLast = ++progress.value === framesMax || !frame.isMoving
     paint(canvas, frame.panes, 1)
     const { data, width, height } = context.getImageData(0, 0, canvas.width, canvas.height)
-    const palette = quantize(data, unchanged)
-    const [pixels, now] = [applyPalette(data, palette), new Uint32Array(data.buffer)]
-    for (let i = 0; i < before.length; ++i) if (before[i] === now[i]) pixels[i] = unchanged
+    const now = new Uint32Array(data.buffer)
+    const { pixels, palette } = changesOf(now, before)
     before = now
-    while (palette.length <= unchanged) palette.push([0, 0, 0])
     const delay = isLast ? 3000 : 1000 * frameSeconds
     gif.writeFrame(pixels, width, height,
       { palette, delay, transparent: true, transparentIndex: unchanged, dispose: 1 })
@@ -60,7 +70,7 @@ export async function showSlideOptions(app: App): Promise<void> {
   const place = await app.remote.call<Place>({ do: 'slide' })
   const query = `?embed&lang=${look.language}&theme=${look.theme}`
   const src = new URL(query + await fragmentOf(place), location.href).href
-  const { outerHTML } = h('iframe', { src, width: '960', height: '540', title: 'Brokerscope' })
+  const { outerHTML } = h('iframe', { src, width: '960', height: '540', title: 'Brokerscope', frameBorder: '0' })
   const code = h('textarea', { value: outerHTML, readOnly: true, rows: 4, ariaLabel: say('Embed code', '嵌入代码') })
   // What real clients did fits in no link.
   const live = place.file ? [] : [

@@ -49,6 +49,7 @@ File open_handle(const std::string& path, DWORD access, DWORD share, DWORD creat
     return File();
 }
 
+// NOLINTNEXTLINE(performance-no-int-to-ptr): the C library returns handles so
 HANDLE handle_of(int descriptor) { return reinterpret_cast<HANDLE>(_get_osfhandle(descriptor)); }
 
 OVERLAPPED overlapped_at(std::int64_t position) {

@@ -14,8 +14,12 @@ class JobTree final : public ProcessTree {
 public:
     explicit JobTree(Job job) : job_(std::move(job)) {}
     ~JobTree() override {
-        signal(Signal::kill);
-        while (!is_empty()) Sleep(1);
+        TerminateJobObject(job_.job.get(), 1);
+        JOBOBJECT_BASIC_ACCOUNTING_INFORMATION left{};
+        while (QueryInformationJobObject(job_.job.get(), JobObjectBasicAccountingInformation, &left,
+                                         sizeof left, nullptr) &&
+               left.ActiveProcesses > 0)
+            Sleep(1);
     }
 
     void signal(Signal signal) override {
@@ -121,8 +125,11 @@ private:
 };
 
 void receive(std::span<char> into) {
-    for (std::size_t count = 0; !into.empty(); into = into.subspan(count))
-        if ((count = read_standard_input(into)) == 0) exit_now(1, "");
+    while (!into.empty()) {
+        const std::size_t count = read_standard_input(into);
+        if (count == 0) exit_now(1, "");
+        into = into.subspan(count);
+    }
 }
 
 /// Wine 8 names no owner, and takes seconds to list the connections, so it is asked only once.

@@ -101,7 +101,8 @@ std::expected<Job, std::string> spawn(const Launch& launch, HANDLE input, DWORD 
         find_program(launch.command.front(), launch.folder, variables[L"PATH"]);
     if (program.empty()) return std::unexpected(std::strerror(ENOENT));
     std::wstring environment;
-    for (const auto& [name, value] : variables) environment += name + L'=' + value + L'\0';
+    for (const auto& [name, value] : variables)
+        environment.append(name).append(L"=").append(value) += L'\0';
 
     // It inherits only these. A broker's socket would otherwise stay open after we have closed it.
     const Handle nothing = open_standard("", GENERIC_READ),
@@ -134,10 +135,10 @@ std::expected<Job, std::string> spawn(const Launch& launch, HANDLE input, DWORD 
     // A new process group ignores Ctrl-C.
     constexpr DWORD flags =
         EXTENDED_STARTUPINFO_PRESENT | CREATE_UNICODE_ENVIRONMENT | CREATE_NEW_PROCESS_GROUP;
-    if (!UpdateProcThreadAttribute(attributes, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST,
-                                   standard.data(), sizeof standard, nullptr, nullptr) ||
-        !UpdateProcThreadAttribute(attributes, 0, PROC_THREAD_ATTRIBUTE_JOB_LIST, &job, sizeof job,
-                                   nullptr, nullptr) ||
+    if (!UpdateProcThreadAttribute(attributes, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST, &standard,
+                                   sizeof standard, nullptr, nullptr) ||
+        !UpdateProcThreadAttribute(attributes, 0, PROC_THREAD_ATTRIBUTE_JOB_LIST,
+                                   static_cast<void*>(&job), sizeof job, nullptr, nullptr) ||
         !CreateProcessW(nullptr, command_line_of(program, launch.command).data(), nullptr, nullptr,
                         TRUE, flags, environment.data(),
                         fs::absolute(launch.folder).lexically_normal().c_str(),

@@ -75,7 +75,8 @@ std::string executable_path() {
 
 bool is_terminal(std::FILE* stream) {
     DWORD mode = 0;
-    return GetConsoleMode(reinterpret_cast<HANDLE>(_get_osfhandle(_fileno(stream))), &mode);
+    return GetConsoleMode(GetStdHandle(stream == stdout ? STD_OUTPUT_HANDLE : STD_ERROR_HANDLE),
+                          &mode);
 }
 
 /// Not through the C library, whose lock on the descriptor would keep the process from exiting.

@@ -6,7 +6,7 @@ checkout=$(realpath "$(dirname "$0")/../..")
 packages=$checkout/build/portable
 # shellcheck source=.ci/tool_cache.sh
 source "$checkout/.ci/tool_cache.sh"
-wanted=(python=3.11 nodejs=20 openjdk=24)
+wanted=(python=3.11 nodejs=20 openjdk=17)
 cached_tool windows-runtimes "${wanted[*]}" runtimes \
     micromamba create --yes --quiet --platform win-64 --override-channels --channel conda-forge "${wanted[@]}" --prefix
 runtimes=$(realpath runtimes)

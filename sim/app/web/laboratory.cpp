@@ -57,8 +57,10 @@ private:
         if (name == "place") return page_->place();
         if (name == "slide") return page_->slide_place();
         if (name == "svg") {
+            // A continued sandbox is a slide only as a plain run.
+            const bool is_copy = page_->place().contains("continues") && start_film();
             const bool was_slide = std::exchange(context_.is_slide, true);
-            const Frame frame = page_->frame(0, slide_size, slide_size.width);
+            const Frame frame = (is_copy ? film_ : page_)->frame(0, slide_size, slide_size.width);
             context_.is_slide = was_slide;
             return Json{
                 {"download", {{"name", "brokerscope.svg"}, {"text", svg_of(frame, context_)}}}};

@@ -11,7 +11,7 @@ namespace brokerscope::sim::web {
 bool is_on_slide(const std::string& entity) {
     constexpr std::array buttons{"play",   "back",      "forward", "start",  "live",
                                  "rewind", "next-mark", "speed",   "slower", "faster"};
-    return entity == "time" || entity.starts_with("event:") ||
+    return entity == "time" || entity.starts_with("event:") || entity.starts_with("button:send") ||
            std::ranges::any_of(buttons,
                                [&](const std::string& name) { return entity == "button:" + name; });
 }

@@ -21,7 +21,10 @@ scene::DrawList Screen::draw(const scene::Theme& theme, std::string_view languag
     draw_scoreboard(pad, {tools_end, top.y, top.right() - tools_end, top.height});
     draw_board(pad, {margin, top.bottom(), top.width, at.callout.y - top.bottom() - 4});
     if (is_slide) {
-        draw_transport(pad, at.transport, transport_of(pad));
+        stage::Transport bar = transport_of(pad);
+        bar.can_undo = false;
+        bar.more.clear();
+        draw_transport(pad, at.transport, bar);
     } else if (std::holds_alternative<Walkthrough>(state_.subject)) {
         // The board keeps its place and its size.
         draw_transport(pad, at.callout, transport_of(pad));
