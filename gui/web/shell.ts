@@ -188,7 +188,8 @@ export class Shell implements App {
         .then(place => this.share(place)).catch(this.report)),
       savePicture: page.stage && (() => page.stage?.picture.canvas.toBlob(
         blob => blob && saveFile('brokerscope.png', blob))),
-      forSlides: page.stage && (() => void showSlideOptions(this).catch(this.report)),
+      forSlides: page.stage && (() => void showSlideOptions(this)
+        .then(() => page.stage?.refresh()).catch(this.report)),
       ofPage: page.commands ?? [],
       lookChanged: () => {
         this.page?.stage?.stop()

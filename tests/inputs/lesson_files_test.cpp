@@ -84,6 +84,15 @@ TEST_F(LessonFiles, marks_names_every_bad_file_and_grades_the_others) {
             HasSubstr("steps,,,")));
 }
 
+TEST_F(LessonFiles, marks_points_out_a_lab_without_the_students_own_id) {
+    const std::string lab = R"("lessons": {"lab-reorder@": {"finished": true, "steps": []}}})";
+    write("a.json", R"({"version": 1, )" + lab);
+    write("b.json", R"({"version": 1, "student": "b", )" + lab);
+    EXPECT_THAT(run("lesson marks a.json b.json").lines,
+                testing::ElementsAre(HasSubstr("labs"), HasSubstr("without a student ID"),
+                                     HasSubstr("another student ID")));
+}
+
 TEST_F(LessonFiles, marks_reads_a_file_from_the_first_release) {
     const Output marks =
         run("lesson marks --csv " + source_path("tests/compat/f6cb8ed/progress.json"));

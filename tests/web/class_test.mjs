@@ -114,6 +114,7 @@ await runTests(site, {
       <script src="reveal.js"></script><script>Reveal.initialize({ transition: 'none' })</script>`)
     await page.goto(`${site.url}deck/`)
     const stored = await page.evaluate(() => JSON.stringify(localStorage))
+    assert.match(stored, /revealed/, 'the slide of a question shows its answer')
     for (const number of [0, 1]) {
       await page.locator(`section.present:nth-child(${number + 1})`).waitFor()
       const slide = page.locator('iframe').nth(number).contentFrame()

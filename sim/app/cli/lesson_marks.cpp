@@ -39,6 +39,17 @@ std::expected<lesson::Progress, std::string> read_submission(const std::string& 
     return lesson::read_answers(*text);
 }
 
+std::string doubt_about_id(const lesson::Mark& mark) {
+    for (const auto& [key, done] : mark.answers.lessons) {
+        const std::size_t at = key.find('@');
+        if (at == std::string::npos || !done.finished) continue;
+        if (key.substr(at + 1) != mark.student && !mark.answers.finished(key.substr(0, at)))
+            return key + " was done with another student ID, and does not count";
+        if (mark.student.empty()) return "its labs were done without a student ID";
+    }
+    return {};
+}
+
 std::vector<lesson::Mark> read_marks(const MarksOptions& options,
                                      const std::vector<std::string>& assigned) {
     std::vector<lesson::Mark> marks;
@@ -60,6 +71,7 @@ std::vector<lesson::Mark> read_marks(const MarksOptions& options,
             mark.problem = fmt::format(
                 "the file has another student ID; only labs that were done as {} count", own);
         }
+        if (mark.problem.empty()) mark.problem = doubt_about_id(mark);
         ++uses[mark.student];
     }
     for (lesson::Mark& mark : marks)

@@ -79,6 +79,11 @@ public:
     Json slide_place() override {
         if (player().target().recording != player().own_target().recording)
             return place_of(*viewer_.recording(), {});
+        // The slide plays to the result, so it reveals the answer.
+        if (lesson::LessonPlayer peeking = player(); round_ == 0 && !peeking.lesson().lab &&
+                                                     peeking.phase() == Phase::asking &&
+                                                     peeking.pass())
+            news_["answers"] = catalog_.note(peeking);
         Json own = place();
         own["step"] = player().pictured_step() + 1;
         return own;

@@ -96,6 +96,7 @@ Handout handout_of(const PreparedLesson& prepared, const LessonPage& page,
                 text +=
                     fmt::format("- {}: {}\n", char('A' + char(k)), markdown(step.answers[k].text));
             if (!step.answers.empty()) text += "\n";
+            if (prepared.lesson.lab) text += figures_table(step);  // its symptoms
             answers +=
                 fmt::format("{}. **{}** {}\n\n{}", questions, markdown(right_text(step)),
                             markdown(step.reveal), figures_table(step) + chart_table(step.chart));

@@ -61,6 +61,12 @@ private:
         if (step.chart) page.chart = chart_of(prepared_, prepared, *step.chart, language_);
         for (const Figure& figure : prepared.figures)
             page.figures.push_back(row_of(figure, language_));
+        for (const Figure& figure : prepared.symptoms)
+            page.figures.push_back(row_of(figure, language_));
+        if (!prepared.symptoms.empty()) {
+            page.variant = language_ == "zh" ? "正常时" : "Normally";
+            page.variant_beside = language_ == "zh" ? "现在" : "Now";
+        }
         const auto* attempt = std::get_if<Try>(&step.what);
         at(prepared.run, attempt != nullptr ? page.begin : page.stop, [&](const Cursor& cursor) {
             page.focus = entities_of(step.focus, cursor.recording, cursor.view);

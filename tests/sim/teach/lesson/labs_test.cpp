@@ -66,6 +66,9 @@ TEST(Labs, twenty_students_solve_each_and_fail_by_doing_nothing_or_stopping_all_
 TEST(Labs, an_id_selects_the_same_variant_however_it_is_typed_and_copied_actions_miss) {
     const Lesson& lab = *built_in_course().find("lab-lose-two");
     EXPECT_EQ(variant_number(lab, " ADA "), variant_number(lab, "ada"));
+    // Stored submissions rely on these.
+    EXPECT_EQ(for_student(*built_in_course().find("lab-slow-writes"), "ada").variant, "case-1");
+    EXPECT_EQ(for_student(*built_in_course().find("lab-slow-writes"), "bob").variant, "case-5");
     ASSERT_NE(variant_number(lab, "bob"), variant_number(lab, "ada"));
     EXPECT_FALSE(graded(lab.id, solved_by(lab, "ada"), "bob").has_passed);
 }
