@@ -43,6 +43,8 @@ TEST(Library, every_file_and_variant_is_good) {
             continue;
         }
         EXPECT_EQ(story->id, file.stem().string());
+        // A lab is listed by its track, not in a group of the library, and its task is its summary.
+        if (file.parent_path().parent_path().filename() == "labs") continue;
         EXPECT_EQ(story->group, file.parent_path().filename().string());
         for (const Text* text : {&story->title, &story->summary})
             for (const char* language : {"en", "zh"})

@@ -61,14 +61,18 @@ public:
         return lines;
     }
 
+    /// As glossary links: the definitions of a first lesson would fill several panels.
     std::vector<Line> of_new_terms() const {
-        std::vector<Line> lines;
-        if (!screen_.new_terms.empty())
-            lines.push_back({say({"New terms in this lesson ({}):", "本课的新术语（{} 个）："},
-                                 screen_.new_terms.size())});
-        for (const auto& [name, text] : screen_.new_terms)
-            lines.push_back({toned(Tone::strong, say({"{}:", "{}："}, name)), verbatim(text)});
-        return lines;
+        if (screen_.new_terms.empty()) return {};
+        Runs links;
+        for (const auto& [name, id] : screen_.new_terms) {
+            if (!links.empty())
+                links.push_back({std::string(scene::Bilingual{", ", "、"}.in(language_)), {}});
+            links.push_back({name, id});
+        }
+        return {Line{say({"New terms in this lesson (click one for its definition):",
+                          "本课的新术语（点击查看定义）："}),
+                     Phrase{std::move(links)}}};
     }
 
 private:

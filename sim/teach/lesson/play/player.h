@@ -108,7 +108,7 @@ struct Screen {
     stage::Options staging;
     bool is_lab = false;
     std::vector<std::pair<std::string, std::string>>
-        new_terms;  ///< names and definitions, at the first step
+        new_terms;  ///< names and glossary IDs, at the first step
 };
 
 /// What the person did in a step: for the file of progress.

@@ -162,7 +162,7 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     screen.is_lab = lesson().lab.has_value();
     for (const std::string& id : lesson().new_terms)
         if (const Term* term = glossary.find(id); term != nullptr && step_ == 0)
-            screen.new_terms.emplace_back(term->name(language), term->text(language));
+            screen.new_terms.emplace_back(term->name(language), id);
     fill_chart(screen, language);
     screen.staging = staging_of(lesson(), pictured_step(), phase_ == Phase::asking);
     if (phase_ != Phase::trying) screen.staging.tools.emplace();
