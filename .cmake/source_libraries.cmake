@@ -35,6 +35,9 @@ source_library(fmt ALIAS fmt::fmt SOURCES fmtlib/src/format.cc HEADERS fmtlib/in
 source_library(yaml-cpp SOURCES yaml-cpp/src/*.cpp HEADERS yaml-cpp/include)
 set_target_properties(yaml-cpp PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 source_library(zlib ALIAS ZLIB::ZLIB SOURCES zlib/*.c EXCLUDE /gz[a-z]*.c$ HEADERS zlib)
+if(APPLE)  # zlib 1.2 mistakes it for classic Mac OS, and would define this name as NULL
+    target_compile_definitions(zlib PRIVATE fdopen=fdopen)
+endif()
 source_library(lz4 SOURCES lz4/lib/*.c EXCLUDE lz4file HEADERS lz4/lib)
 source_library(zstd SOURCES libzstd/lib/common/*.c libzstd/lib/compress/*.c libzstd/lib/decompress/*.c
     HEADERS libzstd/lib DEFINITIONS ZSTD_DISABLE_ASM ZSTD_TRACE=0)
