@@ -49,6 +49,33 @@ std::size_t keep(const AssignedPartitions& assigned, const std::set<Uuid>& topic
     return quota;
 }
 
+bool exists(const ServerAssignorInput& input, const Uuid& topic, std::int32_t partition) {
+    const auto count = input.partitions.find(topic);
+    return count != input.partitions.end() && partition < count->second;
+}
+
+/// Whether a member names a topic or partition that does not exist.
+bool has_unknown(const ServerAssignorInput& input) {
+    for (const auto& [id, member] : input.members) {
+        for (const Uuid& topic : member.subscribed_topics)
+            if (!input.partitions.contains(topic)) return true;
+        for (const auto& [topic, partitions] : member.assigned)
+            if (!partitions.empty() && !exists(input, topic, *partitions.rbegin())) return true;
+    }
+    return false;
+}
+
+ServerAssignorInput without_unknown(ServerAssignorInput input) {
+    for (auto& [id, member] : input.members) {
+        std::erase_if(member.subscribed_topics,
+                      [&](const Uuid& topic) { return !input.partitions.contains(topic); });
+        for (auto& [topic, partitions] : member.assigned)
+            std::erase_if(partitions,
+                          [&](std::int32_t partition) { return !exists(input, topic, partition); });
+    }
+    return input;
+}
+
 }  // namespace
 
 TargetAssignment assign_uniform_equal(const ServerAssignorInput& input) {
@@ -72,8 +99,8 @@ TargetAssignment assign_uniform_equal(const ServerAssignorInput& input) {
     TargetAssignment target;
     for (const auto& [id, member] : input.members) {
         bool gets_more = members_with_more > 0;
-        std::size_t lacking =
-            keep(member.assigned, topics, least + (gets_more ? 1 : 0), target[id], rest);
+        std::size_t lacking = keep(member.assigned, topics, least + (gets_more ? 1 : 0),
+                                   target.try_emplace(target.end(), id)->second, rest);
         // Who has not got it yet leaves the one more to those who have, if there are enough left.
         if (lacking > 0 && gets_more && members_left > members_with_more) {
             --lacking;
@@ -89,21 +116,12 @@ TargetAssignment assign_uniform_equal(const ServerAssignorInput& input) {
 
 TargetAssignment assign_uniform(const ServerAssignorInput& input) {
     if (input.members.empty()) return {};
-    ServerAssignorInput known = input;
-    for (auto& [id, member] : known.members) {
-        std::erase_if(member.subscribed_topics,
-                      [&](const Uuid& topic) { return !input.partitions.contains(topic); });
-        for (auto& [topic, partitions] : member.assigned)
-            std::erase_if(partitions, [&](std::int32_t partition) {
-                const auto count = input.partitions.find(topic);
-                return count == input.partitions.end() || partition >= count->second;
-            });
-    }
-    const std::set<Uuid>& topics = known.members.begin()->second.subscribed_topics;
-    const bool all_equal = std::ranges::all_of(known.members, [&](const auto& member) {
+    if (has_unknown(input)) return assign_uniform(without_unknown(input));
+    const std::set<Uuid>& topics = input.members.begin()->second.subscribed_topics;
+    const bool all_equal = std::ranges::all_of(input.members, [&](const auto& member) {
         return member.second.subscribed_topics == topics;
     });
-    return all_equal ? assign_uniform_equal(known) : assign_uniform_mixed(known);
+    return all_equal ? assign_uniform_equal(input) : assign_uniform_mixed(input);
 }
 
 }  // namespace brokerscope::core

@@ -1,5 +1,6 @@
 // The target assignment of a KIP-848 group, and each member's steps toward it.
 
+#include "core/base/assert.h"
 #include "core/base/hash.h"
 #include "core/group/consumer_group.h"
 #include "core/group/consumer_group_draft.h"
@@ -25,6 +26,18 @@ AssignedPartitions held_among(const AssignedPartitions& wanted, const ConsumerGr
                     for (const std::int32_t partition : own->second)
                         if (partitions.contains(partition)) held[topic].insert(partition);
     return held;
+}
+
+/// The value of `id`, or null. `next` advances, so a pass over sorted IDs is one pass over the map.
+template <class Map>
+const Map::mapped_type* find_in_order(const Map& map, typename Map::const_iterator& next,
+                                      const std::string& id) {
+    for (; next != map.end(); ++next) {
+        const int order = next->first.compare(id);
+        if (order == 0) return &(next++)->second;
+        if (order > 0) break;
+    }
+    return nullptr;
 }
 
 }  // namespace
@@ -56,11 +69,12 @@ void ConsumerGroup::begin_epoch(const std::string& client, trace::Rebalance why,
 void ConsumerGroup::assign(WallTime wall, Draft& draft) const {
     const ConsumerGroupState& group = draft.state();
     ServerAssignorInput input;
+    auto next = group.target.begin();
     for (const auto& [id, member] : group.members) {
         ServerAssignorInput::Member& reader =
             input.members.try_emplace(input.members.end(), id)->second;
         reader.instance_id = member.metadata.instance_id;
-        reader.assigned = group.target_of(id);
+        if (const auto* target = find_in_order(group.target, next, id)) reader.assigned = *target;
         for (const GroupTopics::Topic& topic : topics_of(member)) {
             reader.subscribed_topics.insert(topic.id);
             input.partitions[topic.id] = topic.partitions;
@@ -69,10 +83,10 @@ void ConsumerGroup::assign(WallTime wall, Draft& draft) const {
     const std::string assignor = assignor_of(group);
     const std::int32_t epoch = group.epoch;
     const TargetAssignment assignment = find_server_assignor(assignor)->assign(input);
+    next = group.target.begin();
     for (const auto& [id, target] : assignment) {
-        const auto before = draft.state().target.find(id);
-        if (before == draft.state().target.end() || before->second != target)
-            draft.write_target(id, target);
+        const auto* before = find_in_order(group.target, next, id);
+        if (before == nullptr || *before != target) draft.write_target(id, target);
     }
     draft.write(ConsumerGroupTargetAssignmentMetadataKey{id_},
                 ConsumerGroupTargetAssignmentMetadataValue{
@@ -93,9 +107,12 @@ void ConsumerGroup::tell_assigned(const TargetAssignment& assignment, std::strin
         name(id_), epoch, static_cast<std::int32_t>(assignment.size()), name(assignor)});
     const trace::Name group = name(id_);
     std::map<Uuid, trace::Name> topic_names;
+    auto next = draft.state().members.begin();
     for (const auto& [id, target] : assignment) {
+        const ConsumerGroupMember* known = find_in_order(draft.state().members, next, id);
+        ASSERT(known != nullptr);
         const trace::Name member = name(id);
-        const trace::Name client = name(draft.state().members.at(id).metadata.client_id);
+        const trace::Name client = name(known->metadata.client_id);
         for (const auto& [topic, partitions] : target) {
             trace::Name& topic_name = topic_names[topic];
             if (topic_name == trace::Name{}) topic_name = name(topics_.name_of(topic));

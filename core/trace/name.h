@@ -2,9 +2,11 @@
 // Interned text of the trace: node names, topics, effects. An event holds a `Name`; the run's
 // `NameTable` says what it reads. Names are numbered in the order in which a run first uses them.
 
+#include "core/base/flat_map.h"
 #include "core/base/strong.h"
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <string>
 #include <string_view>
@@ -27,7 +29,8 @@ public:
 
 private:
     std::vector<std::string> texts_;
-    std::map<std::string, Name, std::less<>> names_;
+    std::deque<Name> names_;  ///< what `find` points to
+    FlatMap by_hash_;         ///< after a collision, a text has the next free key
 };
 
 }  // namespace brokerscope::core::trace
