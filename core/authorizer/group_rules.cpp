@@ -8,6 +8,7 @@ namespace {
 
 constexpr std::int16_t first_join_version_with_null_protocol = 7;
 constexpr std::int16_t first_find_version_of_many = 4;
+constexpr std::int16_t first_find_version_with_share = 6;
 
 template <class Body>
 void require_group(Screen<Body>& screen) {
@@ -27,12 +28,33 @@ void describe_allowed_groups(Screen<Body>& screen, std::vector<std::string>& ids
     });
 }
 
-bool has_hidden_topic(const Rights& rights,
-                      const ConsumerGroupDescribeResponse::DescribedGroup& group) {
+bool has_hidden_topic(const Rights& rights, const auto& group) {
     const auto is_denied = [&](const auto& topic) { return !rights.on_topic(topic.topic_name); };
     return std::ranges::any_of(group.members, [&](const auto& member) {
-        return std::ranges::any_of(member.assignment.topic_partitions, is_denied) ||
-               std::ranges::any_of(member.target_assignment.topic_partitions, is_denied);
+        if constexpr (requires { member.target_assignment; })
+            if (std::ranges::any_of(member.target_assignment.topic_partitions, is_denied))
+                return true;
+        return std::ranges::any_of(member.assignment.topic_partitions, is_denied);
+    });
+}
+
+template <class Body>
+void require_subscription(Screen<Body>& screen) {
+    require_group(screen);
+    screen.may_use_topic = std::bind_front(&Rights::on_topic, screen.rights);
+    const auto& topics = screen.body.subscribed_topic_names;
+    if (!screen.denial && topics && !std::ranges::all_of(*topics, screen.may_use_topic))
+        screen.deny({.error_code = ErrorCode::topic_authorization_failed});
+}
+
+template <class Body>
+void describe_visible_groups(Screen<Body>& screen) {
+    describe_allowed_groups(screen, screen.body.group_ids);
+    screen.amend([](const Rights& rights, ResponseOf<Body>& response) {
+        for (auto& group : response.groups)
+            if (has_hidden_topic(rights, group))
+                group = {ErrorCode::topic_authorization_failed,
+                         "The group has topics that the client may not describe.", group.group_id};
     });
 }
 
@@ -45,6 +67,9 @@ void authorize(Screen<FindCoordinatorRequest>& screen) {
             return ErrorCode::group_authorization_failed;
         if (screen.body.key_type == 1 && !screen.rights.on_transaction(key))
             return ErrorCode::transactional_id_authorization_failed;
+        if (screen.body.key_type == 2 && screen.version >= first_find_version_with_share &&
+            !screen.rights.on_cluster())
+            return ErrorCode::cluster_authorization_failed;
         return ErrorCode::none;
     };
     if (screen.version < first_find_version_of_many) {
@@ -73,27 +98,15 @@ void authorize(Screen<SyncGroupRequest>& screen) { require_group(screen); }
 void authorize(Screen<HeartbeatRequest>& screen) { require_group(screen); }
 void authorize(Screen<LeaveGroupRequest>& screen) { require_group(screen); }
 
-void authorize(Screen<ConsumerGroupHeartbeatRequest>& screen) {
-    require_group(screen);
-    screen.may_use_topic = std::bind_front(&Rights::on_topic, screen.rights);
-    const auto& topics = screen.body.subscribed_topic_names;
-    if (!screen.denial && topics && !std::ranges::all_of(*topics, screen.may_use_topic))
-        screen.deny({.error_code = ErrorCode::topic_authorization_failed});
-}
+void authorize(Screen<ConsumerGroupHeartbeatRequest>& screen) { require_subscription(screen); }
+void authorize(Screen<ShareGroupHeartbeatRequest>& screen) { require_subscription(screen); }
 
 void authorize(Screen<DescribeGroupsRequest>& screen) {
     describe_allowed_groups(screen, screen.body.groups);
 }
 
-void authorize(Screen<ConsumerGroupDescribeRequest>& screen) {
-    describe_allowed_groups(screen, screen.body.group_ids);
-    screen.amend([](const Rights& rights, ConsumerGroupDescribeResponse& response) {
-        for (auto& group : response.groups)
-            if (has_hidden_topic(rights, group))
-                group = {ErrorCode::topic_authorization_failed,
-                         "The group has topics that the client may not describe.", group.group_id};
-    });
-}
+void authorize(Screen<ConsumerGroupDescribeRequest>& screen) { describe_visible_groups(screen); }
+void authorize(Screen<ShareGroupDescribeRequest>& screen) { describe_visible_groups(screen); }
 
 void authorize(Screen<ListGroupsRequest>& screen) {
     if (screen.rights.on_cluster()) return;

@@ -68,4 +68,18 @@ void authorize(Screen<ElectLeadersRequest>& screen);
 void authorize(Screen<AlterPartitionReassignmentsRequest>& screen);
 void authorize(Screen<DescribeClusterRequest>& screen);
 
+// share_rules.cpp and group_rules.cpp
+void authorize(Screen<ShareGroupHeartbeatRequest>& screen);
+void authorize(Screen<ShareGroupDescribeRequest>& screen);
+void authorize(Screen<DescribeShareGroupOffsetsRequest>& screen);
+void authorize(Screen<AlterShareGroupOffsetsRequest>& screen);
+void authorize(Screen<DeleteShareGroupOffsetsRequest>& screen);
+void authorize(Screen<ShareFetchRequest>& screen);
+void authorize(Screen<ShareAcknowledgeRequest>& screen);
+void authorize(Screen<InitializeShareGroupStateRequest>& screen);
+void authorize(Screen<ReadShareGroupStateRequest>& screen);
+void authorize(Screen<WriteShareGroupStateRequest>& screen);
+void authorize(Screen<DeleteShareGroupStateRequest>& screen);
+void authorize(Screen<ReadShareGroupStateSummaryRequest>& screen);
+
 }  // namespace brokerscope::core

@@ -77,7 +77,8 @@ constexpr auto authorization_table = [] {
         needs<MetadataRequest>({.topic = describe}),
         needs<OffsetCommitRequest>({.group = read, .topic = read}),
         needs<OffsetFetchRequest>({.group = describe, .topic = describe}),
-        needs<FindCoordinatorRequest>({.transactional_id = describe, .group = describe}),
+        needs<FindCoordinatorRequest>(
+            {.cluster = cluster_action, .transactional_id = describe, .group = describe}),
         needs<JoinGroupRequest>({.group = read}),
         needs<HeartbeatRequest>({.group = read}),
         needs<LeaveGroupRequest>({.group = read}),
@@ -125,6 +126,18 @@ constexpr auto authorization_table = [] {
         needs<ConsumerGroupDescribeRequest>({.group = describe, .topic = describe}),
         needs<ListConfigResourcesRequest>({.cluster = describe_configs}),
         needs<DescribeTopicPartitionsRequest>({.topic = describe}),
+        needs<ShareGroupHeartbeatRequest>({.group = read, .topic = describe}),
+        needs<ShareGroupDescribeRequest>({.group = describe, .topic = describe}),
+        needs<DescribeShareGroupOffsetsRequest>({.group = describe, .topic = describe}),
+        needs<AlterShareGroupOffsetsRequest>({.group = read, .topic = read}),
+        needs<DeleteShareGroupOffsetsRequest>({.group = remove, .topic = read}),
+        needs<ShareFetchRequest>({.group = read, .topic = read}),
+        needs<ShareAcknowledgeRequest>({.group = read, .topic = read}),
+        needs<InitializeShareGroupStateRequest>({.cluster = cluster_action}),
+        needs<ReadShareGroupStateRequest>({.cluster = cluster_action}),
+        needs<WriteShareGroupStateRequest>({.cluster = cluster_action}),
+        needs<DeleteShareGroupStateRequest>({.cluster = cluster_action}),
+        needs<ReadShareGroupStateSummaryRequest>({.cluster = cluster_action}),
     };
 }();
 

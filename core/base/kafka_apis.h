@@ -8,7 +8,7 @@
 //
 // The request type of a row is `<Name>Request` in core/protocol. Rows are ordered by key. Sources,
 // all in Kafka 4.1: ApiKeys.java, the message schemas (without unstable versions), and each
-// response's shouldClientThrottle (KIP-219).
+// response's shouldClientThrottle (KIP-219). The rows for share groups are from Kafka 4.2.
 
 // clang-format off
 #define BROKERSCOPE_KAFKA_APIS(API, UNSUPPORTED) \
@@ -74,5 +74,17 @@
     UNSUPPORTED(70, controller_registration, ControllerRegistration) \
     API(73, assign_replicas_to_dirs, AssignReplicasToDirs, 0, 0, 0, never, controller) \
     API(74, list_config_resources, ListConfigResources, 0, 1, 0, never, broker) \
-    API(75, describe_topic_partitions, DescribeTopicPartitions, 0, 0, 0, 0, broker)
+    API(75, describe_topic_partitions, DescribeTopicPartitions, 0, 0, 0, 0, broker) \
+    API(76, share_group_heartbeat, ShareGroupHeartbeat, 1, 1, 0, never, broker) \
+    API(77, share_group_describe, ShareGroupDescribe, 1, 1, 0, never, broker) \
+    API(78, share_fetch, ShareFetch, 1, 2, 0, never, broker) \
+    API(79, share_acknowledge, ShareAcknowledge, 1, 2, 0, never, broker) \
+    API(83, initialize_share_group_state, InitializeShareGroupState, 0, 0, 0, never, broker) \
+    API(84, read_share_group_state, ReadShareGroupState, 0, 0, 0, never, broker) \
+    API(85, write_share_group_state, WriteShareGroupState, 0, 1, 0, never, broker) \
+    API(86, delete_share_group_state, DeleteShareGroupState, 0, 0, 0, never, broker) \
+    API(87, read_share_group_state_summary, ReadShareGroupStateSummary, 0, 1, 0, never, broker) \
+    API(90, describe_share_group_offsets, DescribeShareGroupOffsets, 0, 1, 0, never, broker) \
+    API(91, alter_share_group_offsets, AlterShareGroupOffsets, 0, 0, 0, never, broker) \
+    API(92, delete_share_group_offsets, DeleteShareGroupOffsets, 0, 0, 0, never, broker)
 // clang-format on

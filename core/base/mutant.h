@@ -69,6 +69,10 @@ enum class Mutant : std::uint8_t {
     votes_twice,               ///< a voter grants a second vote in the same epoch
     commits_without_majority,  ///< a leader commits metadata that only it has stored
     metadata_tail_kept,        ///< a follower keeps metadata records that its leader does not have
+                               // Share groups
+    share_lock_ignored,        ///< a leader delivers records that another member has locked
+    share_updates_unread,      ///< a new share coordinator loads only the snapshots
+    share_release_accepts,     ///< a leader treats a release like an accept
 };
 
 #ifdef BROKERSCOPE_MUTANTS

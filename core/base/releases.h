@@ -23,6 +23,8 @@ struct Release {
 };
 
 inline constexpr Release default_release{4, 1, 2};
+/// Share groups (KIP-932) are on by default since this release.
+inline constexpr Release share_groups_release{4, 2, 0};
 
 /// The newest known release of each line, oldest line first.
 inline constexpr auto release_lines = std::to_array<Release>({

@@ -40,14 +40,13 @@ bool is_for_transactions(ApiKey key) {
 }
 
 /// The Java producer chooses its transaction protocol by this feature.
-void add_features(ApiVersionsResponse& response, std::int16_t version,
-                  std::int16_t transaction_version) {
-    constexpr const char* name = "transaction.version";
+/// Clients choose their protocols by these.
+void add_feature(ApiVersionsResponse& response, std::int16_t version, const char* name,
+                 std::int16_t level, std::int16_t highest) {
     // Older clients fail on a minimum of 0 (KAFKA-17011).
-    if (version >= 4) response.supported_features.push_back({name, 0, 2});
+    if (version >= 4) response.supported_features.push_back({name, 0, highest});
     response.finalized_features_epoch = 0;
-    if (transaction_version > 0)
-        response.finalized_features.push_back({name, transaction_version, transaction_version});
+    if (level > 0) response.finalized_features.push_back({name, level, level});
 }
 
 bool is_alphanumeric(char c) {
@@ -100,6 +99,7 @@ void AdminHandler::handle_api_versions(const Request& request) {
     } else {
         for (const Api& api : api_table())
             if (api.is_served_by_brokers() &&
+                (!api.is_for_share_groups() || options_.has_share_groups) &&
                 (!api.is_for_outside() || options_.advertises_outside_apis) &&
                 (!api.is_for_quorums() || options_.voters.size() > 1 ||
                  options_.advertises_tool_apis) &&
@@ -107,7 +107,9 @@ void AdminHandler::handle_api_versions(const Request& request) {
                 (options_.advertises_transactions || !is_for_transactions(api.key)))
                 response.api_keys.push_back(version_range(api.key, release));
         if (options_.advertises_transactions)
-            add_features(response, to.version, options_.transaction_version);
+            add_feature(response, to.version, "transaction.version", options_.transaction_version,
+                        2);
+        if (options_.has_share_groups) add_feature(response, to.version, "share.version", 1, 1);
     }
     responder_.answer(to, response);
 }

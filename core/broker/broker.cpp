@@ -23,6 +23,7 @@
 #include "core/broker/replica_manager.h"
 #include "core/broker/request_gate.h"
 #include "core/broker/request_queue.h"
+#include "core/broker/share_service.h"
 #include "core/broker/transaction_handler.h"
 #include "core/client/network_client.h"
 #include "core/log/log_dirs.h"
@@ -70,8 +71,8 @@ public:
     void shut_down();
     /// Whose connection it is; nullptr: somebody else opened it.
     NetworkClient* client_of(ConnectionId connection) {
-        for (NetworkClient* client :
-             {&client_, &metadata_client_, &heartbeat_client_, &marker_client_, &verifier_client_})
+        for (NetworkClient* client : {&client_, &metadata_client_, &heartbeat_client_,
+                                      &marker_client_, &verifier_client_, &share_client_})
             if (client->handles(connection)) return client;
         return nullptr;
     }
@@ -87,6 +88,7 @@ public:
     /// Markers and verifications wait for replication, so they do not share a connection either.
     NetworkClient marker_client_;
     NetworkClient verifier_client_;
+    NetworkClient share_client_;
     ControllerLocator locator_;
     LogDirs logs_;
     MetadataObserver observer_;
@@ -113,6 +115,7 @@ public:
     TransactionCoordinator transactions_;
     TransactionHandler transaction_requests_;
     MarkerHandler markers_;
+    std::unique_ptr<ShareService> share_;         ///< null without share groups
     std::unique_ptr<BrokerLifecycle> lifecycle_;  ///< from the end of recovery on
 
     bool is_serving() const { return is_serving_ && !is_stopped_; }
@@ -161,6 +164,7 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
       heartbeat_client_(env, client_config("heartbeat")),
       marker_client_(env, client_config("markers")),
       verifier_client_(env, client_config("verifications")),
+      share_client_(env, client_config("share")),
       locator_(env.clock(), options_.request_timeout),
       logs_(env, log_directories(options_),
             {.config = options_.config.topic,
@@ -220,6 +224,10 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
       shutdown_timer_(env.clock(), [this] { stop(); }),
       failure_timer_(env.clock(), [this] { go_on_without_failed(); }) {
     produce_.verify_with(verifier_);
+    if (!options_.has_share_groups) return;
+    share_ = std::make_unique<ShareService>(ShareContext{
+        env, options_, observer_.image(), replicas_, groups_, finder_, share_client_, queue_});
+    group_requests_.remove_share_groups_with(share_->groups());
 }
 
 /// From the metadata, as in Kafka, so that it works before this process is registered.
@@ -356,7 +364,10 @@ void Broker::Impl::on_metadata(const MetadataDelta& delta) {
     }
     replicas_.apply(delta);
     if (delta.client_quotas) quotas_.apply(observer_.image().client_quotas());
-    for (const auto& [id, name] : delta.removed_topics) groups_.on_topic_deleted(name);
+    for (const auto& [id, name] : delta.removed_topics) {
+        groups_.on_topic_deleted(name);
+        if (share_) share_->on_topic_deleted(id);
+    }
 }
 
 void Broker::Impl::checkpoint_recovery_points() {
@@ -403,6 +414,7 @@ void Broker::Impl::stop() {
     heartbeat_client_.close();
     marker_client_.close();
     verifier_client_.close();
+    share_client_.close();
     // Without logs there is nothing to leave behind in order: the next start recovers.
     // Kafka loads its logs only once it has caught up with the metadata. Until then, the marker of
     // the previous shutdown stays (BrokerMetadataPublisher.initializeManagers).
@@ -461,6 +473,7 @@ void Broker::Impl::on_news(Partition& partition, PartitionNews news) {
     if (has_committed) groups_.on_watermark(partition);
     if (news.role_changed) transactions_.on_role(partition);
     if (has_committed) transactions_.on_watermark(partition);
+    if (share_) share_->on_news(partition, news);
 }
 
 void Broker::Impl::handle(const Request& request) {
@@ -503,7 +516,7 @@ void Broker::Impl::handle(const Request& request) {
         case ApiKey::find_coordinator: finder_.handle(request); return;
         default:
             if (!group_requests_.handle(request) && !descriptions_.handle(request) &&
-                !transaction_requests_.handle(request))
+                !transaction_requests_.handle(request) && !(share_ && share_->handle(request)))
                 queue_.close(request.id);
             return;
     }
@@ -538,6 +551,7 @@ void Broker::on_closed(ConnectionId connection, CloseReason reason) {
     else
         impl_->queue_.on_closed(connection);
     impl_->fetch_.on_closed(connection);
+    if (impl_->share_) impl_->share_->on_closed(connection);
 }
 void Broker::on_shutdown() { impl_->shut_down(); }
 bool Broker::is_serving() const { return impl_->is_serving(); }

@@ -52,6 +52,8 @@ struct BrokerOptions {
     bool advertises_tool_apis = true;
     /// ApiVersions lists the APIs for SASL, ACLs and users (Api::is_for_outside).
     bool advertises_outside_apis = false;
+    /// Serves and advertises the APIs of share groups.
+    bool has_share_groups = false;
 };
 
 class MetadataImage;

@@ -94,6 +94,7 @@ Result describe_broker(const BrokerOptions& options, const BrokerSettings& broke
     Result result;
     for (const ConfigKey& key : config_table(ConfigRole::broker)) {
         if (key.name.ends_with('.')) continue;  // a family of names: nothing of it is set
+        if (is_share_setting(key.name) && !options.has_share_groups) continue;
         // These belong to the authorizer, so Kafka lists them only if they are set.
         if ((key.name == "super.users" || key.name == "allow.everyone.if.no.acl.found") &&
             !broker.own.contains(key.name))
@@ -121,23 +122,22 @@ Result describe_all_brokers(const BrokerSettings& broker, bool include_synonyms)
     return result;
 }
 
-/// A group's own `settings` come before those of the broker. Share and streams
-/// groups do not exist, but tools expect their defaults (GroupConfig.java).
-Result describe_group(const BrokerSettings& broker, const ConfigMap& settings,
-                      bool include_synonyms) {
+/// A group's own `settings` come before those of the broker. Streams groups do not exist, but tools
+/// expect their defaults (GroupConfig.java).
+Result describe_group(const BrokerOptions& options, const BrokerSettings& broker,
+                      const ConfigMap& settings, bool include_synonyms) {
     using enum ConfigType;
-    constexpr ConfigKey keys[] = {
+    std::vector<ConfigKey> keys = {
         {"consumer.heartbeat.interval.ms", milliseconds, "5000", true, 1, INT32_MAX},
         {"consumer.session.timeout.ms", milliseconds, "45000", true, 1, INT32_MAX},
-        {"share.auto.offset.reset", text, "latest"},
-        {"share.heartbeat.interval.ms", milliseconds, "5000", false, 1, INT32_MAX},
-        {"share.isolation.level", text, "read_uncommitted"},
-        {"share.record.lock.duration.ms", milliseconds, "30000", false, 1, INT32_MAX},
-        {"share.session.timeout.ms", milliseconds, "45000", false, 1, INT32_MAX},
         {"streams.heartbeat.interval.ms", milliseconds, "5000", false, 1, INT32_MAX},
         {"streams.num.standby.replicas", count, "0", false, 0, INT32_MAX},
         {"streams.session.timeout.ms", milliseconds, "45000", false, 1, INT32_MAX},
     };
+    std::ranges::copy(
+        share_group_keys(options.has_share_groups ? options.fixes.release() : share_groups_release),
+        std::back_inserter(keys));
+    std::ranges::sort(keys, {}, &ConfigKey::name);
     Result result;
     for (const ConfigKey& key : keys) {
         const auto own = broker.own.find(fmt::format("group.{}", key.name));
@@ -162,7 +162,7 @@ Result describe(const MetadataImage& image, const BrokerOptions& options, const 
     if (resource.resource_type == group_resource)
         return resource.resource_name.empty()
                    ? refuse(ErrorCode::invalid_request, "Group name must not be empty")
-                   : describe_group(broker, image.group_config(resource.resource_name),
+                   : describe_group(options, broker, image.group_config(resource.resource_name),
                                     include_synonyms);
     if (resource.resource_type != broker_resource)
         return refuse(ErrorCode::invalid_request,

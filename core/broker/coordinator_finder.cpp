@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace brokerscope::core {
@@ -17,6 +18,8 @@ namespace {
 constexpr std::int8_t key_type_group = 0;
 constexpr std::int8_t key_type_transaction = 1;
 constexpr std::int16_t first_version_of_many = 4;
+constexpr std::int8_t key_type_share = 2;
+constexpr std::int16_t first_version_with_share = 6;
 
 }  // namespace
 
@@ -24,12 +27,14 @@ void CoordinatorFinder::handle(const Request& request) {
     const auto body = responder_.read<FindCoordinatorRequest>(request);
     if (!body) return;
     FindCoordinatorResponse response;
+    const bool is_too_old =
+        body->key_type == key_type_share && request.id.version < first_version_with_share;
+    const std::int8_t key_type = is_too_old ? std::int8_t{-1} : body->key_type;
     if (request.id.version >= first_version_of_many) {
         for (const std::string& key : body->coordinator_keys)
-            response.coordinators.push_back(find(body->key_type, key, request.id.listener));
+            response.coordinators.push_back(find(key_type, key, request.id.listener));
     } else {
-        FindCoordinatorResponse::Coordinator found =
-            find(body->key_type, body->key, request.id.listener);
+        FindCoordinatorResponse::Coordinator found = find(key_type, body->key, request.id.listener);
         response.error_code = found.error_code;
         response.error_message = std::move(found.error_message);
         response.node_id = found.node_id;
@@ -62,12 +67,17 @@ FindCoordinatorResponse::Coordinator CoordinatorFinder::find(std::int8_t key_typ
         found.error_message = "there are no transactions here: leave out transactional.id";
         return found;
     }
-    if (key_type != key_type_group && !is_for_transaction) {
+    // Its key is group:topic ID:partition.
+    const bool is_for_share = key_type == key_type_share && options_.has_share_groups &&
+                              std::ranges::count(key, ':') >= 2;
+    if (key_type != key_type_group && !is_for_transaction && !is_for_share) {
         found.error_code = ErrorCode::invalid_request;
         return found;
     }
     found.error_code = ErrorCode::coordinator_not_available;
-    const std::string_view name = is_for_transaction ? transaction_state_topic : offsets_topic;
+    const std::string_view name = is_for_transaction ? transaction_state_topic
+                                  : is_for_share     ? share_state_topic
+                                                     : offsets_topic;
     const TopicImage* topic = image_.find_topic(name);
     if (topic == nullptr) {
         make_topic(name);
@@ -97,6 +107,15 @@ void CoordinatorFinder::make_topic(std::string_view name) {
         topic.configs = {{"cleanup.policy", "compact"},
                          {"compression.type", "producer"},
                          {"segment.bytes", fmt::format("{}", config.offsets_topic_segment_bytes)}};
+    } else if (name == share_state_topic) {
+        const ShareConfig& config = options_.config.group.share;
+        topic.num_partitions = config.state_partitions;
+        topic.replication_factor = config.state_replication_factor;
+        topic.configs = {{"cleanup.policy", "delete"},
+                         {"compression.type", "producer"},
+                         {"min.insync.replicas", fmt::format("{}", config.state_min_isr)},
+                         {"retention.ms", "-1"},
+                         {"segment.bytes", fmt::format("{}", config.state_segment_bytes)}};
     } else {
         const TransactionConfig& config = options_.config.transaction;
         topic.num_partitions = config.state_log_num_partitions;
@@ -111,6 +130,16 @@ void CoordinatorFinder::make_topic(std::string_view name) {
     controller_.send<CreateTopicsRequest>(
         std::move(request),
         [this, name](const Answer<CreateTopicsResponse>&) { making_.erase(name); });
+}
+
+std::int32_t CoordinatorFinder::share_state_partitions() const {
+    const TopicImage* topic = image_.find_topic(share_state_topic);
+    return topic == nullptr ? options_.config.group.share.state_partitions
+                            : static_cast<std::int32_t>(topic->partitions.size());
+}
+
+BrokerId CoordinatorFinder::share_coordinator(const std::string& key) {
+    return BrokerId{find(key_type_share, key, client_listener).node_id};
 }
 
 }  // namespace brokerscope::core

@@ -31,6 +31,9 @@ public:
     /// How many partitions the offsets topic has, or will have when it is made.
     std::int32_t offsets_partitions() const;
     std::int32_t transaction_state_partitions() const;
+    std::int32_t share_state_partitions() const;
+    /// `no_broker` while there is none.
+    BrokerId share_coordinator(const std::string& key);
 
 private:
     FindCoordinatorResponse::Coordinator find(std::int8_t key_type, const std::string& key,

@@ -3,6 +3,7 @@
 #include "core/base/assert.h"
 #include "core/broker/authorized_operations.h"
 #include "core/broker/offset_topic_ids.h"
+#include "core/broker/share_group_handler.h"
 #include "core/protocol/txn_offset_commit.h"
 
 #include <algorithm>
@@ -421,11 +422,15 @@ void GroupHandler::remove(const Request& request) {
         auto& parted = removals_[key];
         parted = {.request = request.id, .missing = groups.size()};
         parted.response.results.resize(groups.size());
-        for (std::size_t i = 0; i < groups.size(); ++i)
-            coordinator_.remove(groups[i], [this, key, i](const auto& result) {
-                removals_.at(key).response.results[i] = result;
+        for (std::size_t i = 0; i < groups.size(); ++i) {
+            const auto reply = [this, key, i, group = groups[i]](ErrorCode error) {
+                removals_.at(key).response.results[i] = {group, error};
                 complete_part(removals_, key);
-            });
+            };
+            if (share_groups_ == nullptr || !share_groups_->remove(groups[i], reply))
+                coordinator_.remove(groups[i],
+                                    [reply](const auto& result) { reply(result.error_code); });
+        }
     });
 }
 

@@ -17,6 +17,8 @@ namespace brokerscope::core {
 /// Topics as `image`, which outlives them, has them.
 GroupTopics group_topics(const MetadataImage& image);
 
+class ShareGroupHandler;
+
 class GroupHandler {
 public:
     GroupHandler(Env& env, GroupCoordinator& coordinator, const MetadataImage& image,
@@ -27,6 +29,7 @@ public:
     bool handle(const Request& request);
     void commit_in_transaction(const Request& request, ReplicaManager& replicas,
                                TransactionVerifier& verifier);
+    void remove_share_groups_with(ShareGroupHandler& handler) { share_groups_ = &handler; }
 
 private:
     /// An answer that several groups give together.
@@ -65,6 +68,7 @@ private:
     GroupCoordinator& coordinator_;
     const MetadataImage& image_;
     Responder& responder_;
+    ShareGroupHandler* share_groups_ = nullptr;
     std::vector<ConnectionId> answered_;  ///< within this input
     PartedAnswers<OffsetFetchResponse> offsets_;
     PartedAnswers<DeleteGroupsResponse> removals_;

@@ -152,7 +152,7 @@ std::int32_t RequestQueue::throttle(const RequestId& request, std::size_t answer
         const auto size = static_cast<std::int64_t>(connection.request_size);
         const Excess bytes = count(connection, QuotaKind::produce, size);
         if (bytes.time > longest.time) longest = bytes;
-    } else if (request.api == ApiKey::fetch) {
+    } else if (request.api == ApiKey::fetch || request.api == ApiKey::share_fetch) {
         const auto size = static_cast<std::int64_t>(answer_size);
         const Excess bytes = count(connection, QuotaKind::fetch, size);
         if (bytes.time > longest.time) longest = bytes;

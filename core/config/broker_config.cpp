@@ -1,6 +1,7 @@
 #include "core/config/broker_config.h"
 
 #include "core/config/assignor_names.h"
+#include "core/config/share_rows.h"
 #include "core/config/topic_rows.h"
 
 #include <ranges>
@@ -390,7 +391,7 @@ constexpr std::array<ConfigRow<BrokerConfig>, topic_names> rows_of_topics = [] {
     return rows;
 }();
 
-constexpr ConfigTable table{join(broker_table::rows, rows_of_topics)};
+constexpr ConfigTable table{join(join(broker_table::rows, share_table::rows), rows_of_topics)};
 
 }  // namespace
 

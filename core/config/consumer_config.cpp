@@ -86,7 +86,6 @@ ConfigResult read_assignors(ConsumerConfig& config, const ConfigKey& key, std::s
 
 namespace consumer_table {
 using enum ConfigType;
-constexpr std::nullptr_t known = nullptr;  ///< to Kafka, not to us
 
 constexpr auto rows = std::to_array<ConfigRow<ConsumerConfig>>({
     {"allow.auto.create.topics", boolean, "true", field<&ConsumerConfig::allow_auto_create_topics>},
@@ -125,8 +124,10 @@ constexpr auto rows = std::to_array<ConfigRow<ConsumerConfig>>({
     {"receive.buffer.bytes", bytes, "65536"},
     {"session.timeout.ms", milliseconds, "45000", read_classic<&ConsumerConfig::session_timeout>, 1,
      INT32_MAX},
-    {"share.acknowledgement.mode", choice, "implicit", known, INT64_MIN, INT64_MAX,
-     "implicit|explicit"},
+    {"share.acknowledgement.mode", choice, "implicit", field<&ConsumerConfig::acknowledgement_mode>,
+     INT64_MIN, INT64_MAX, "implicit|explicit"},
+    {"share.acquire.mode", choice, "batch_optimized", field<&ConsumerConfig::acquire_mode>,
+     INT64_MIN, INT64_MAX, "batch_optimized|record_limit"},
     {"value.deserializer", text, ""},
 });
 }  // namespace consumer_table

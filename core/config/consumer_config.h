@@ -17,6 +17,9 @@ enum class AutoOffsetReset : std::uint8_t { earliest, latest, none, by_duration 
 enum class GroupProtocol : std::uint8_t { classic, consumer };
 enum class IsolationLevel : std::uint8_t { read_uncommitted = 0, read_committed = 1 };
 
+enum class AcknowledgementMode : std::uint8_t { implicitly, explicitly };
+enum class AcquireMode : std::uint8_t { batch_optimized, record_limit };
+
 struct ConsumerConfig {
     ClientConfig client;
     bool allow_auto_create_topics = true;
@@ -47,6 +50,10 @@ struct ConsumerConfig {
 
     /// The last name that was set and means something in the classic protocol only.
     std::string classic_name_set;
+
+    // Only for a share consumer.
+    AcknowledgementMode acknowledgement_mode = AcknowledgementMode::implicitly;
+    AcquireMode acquire_mode = AcquireMode::batch_optimized;
 
     ConfigResult apply(std::string_view name, std::string_view text);
     /// Call it once, after all names are applied: what Kafka refuses when the consumer is made.

@@ -4,6 +4,7 @@
 
 #include "core/base/time.h"
 #include "core/config/config_table.h"
+#include "core/config/share_config.h"
 
 #include <cstdint>
 #include <string>
@@ -41,6 +42,8 @@ struct GroupConfig {
     Duration consumer_max_assignment_interval = milliseconds(15'000);
     std::int32_t consumer_max_size = INT32_MAX;
     MigrationPolicy consumer_migration_policy = MigrationPolicy::bidirectional;
+
+    ShareConfig share = {};
 
     ConfigResult check() const;
     bool operator==(const GroupConfig&) const = default;

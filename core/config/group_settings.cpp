@@ -4,6 +4,8 @@
 #include "core/config/parsed_value.h"
 
 #include <fmt/format.h>
+#include <algorithm>
+#include <ranges>
 
 namespace brokerscope::core {
 
@@ -42,10 +44,13 @@ GroupTimings group_timings(const GroupConfig& broker, const ConfigMap& settings)
     return {broker.consumer_heartbeat_interval, broker.consumer_session_timeout};
 }
 
-ConfigResult check_group_settings(const GroupConfig& broker, const ConfigMap& settings) {
+ConfigResult check_group_settings(const GroupConfig& broker, const ConfigMap& settings,
+                                  Release release) {
+    if (std::ranges::any_of(settings | std::views::keys, is_share_setting))
+        if (auto valid = broker.share.check(settings, release); !valid) return valid;
     for (const auto& [name, value] : settings)
-        if (name != group_heartbeat_name && name != group_session_name)
-            return std::unexpected(fmt::format("{}: a group can only set {} and {}", name,
+        if (name != group_heartbeat_name && name != group_session_name && !is_share_setting(name))
+            return std::unexpected(fmt::format("{}: a group can only set {}, {} and share.*", name,
                                                group_heartbeat_name, group_session_name));
     GroupTimings timings;
     if (auto read = read_timings(broker, settings, timings); !read) return read;

@@ -1,5 +1,5 @@
 #pragma once
-// The settings that a single consumer group can override (GroupConfig.java).
+// The settings that a single group can override (GroupConfig.java).
 
 #include "core/config/group_config.h"
 
@@ -20,6 +20,7 @@ struct GroupTimings {
 GroupTimings group_timings(const GroupConfig& broker, const ConfigMap& settings);
 
 /// Errors: an unknown name, or a value outside the broker's limits.
-ConfigResult check_group_settings(const GroupConfig& broker, const ConfigMap& settings);
+ConfigResult check_group_settings(const GroupConfig& broker, const ConfigMap& settings,
+                                  Release release = default_release);
 
 }  // namespace brokerscope::core

@@ -85,10 +85,23 @@ struct PolledRecords {
     FetchedRange range;
 };
 
-class Consumer {
+/// What an application's poll loop needs from a Consumer or a ShareConsumer.
+class RecordSource {
+public:
+    virtual ~RecordSource() = default;
+    virtual std::vector<PolledRecords> poll() = 0;
+    virtual void subscribe(std::set<std::string> topics) = 0;
+    virtual bool is_caught_up() const = 0;
+    virtual void close(std::function<void()> done) = 0;
+    virtual bool handles(ConnectionId connection) const = 0;
+    /// Pre: it handles the connection.
+    virtual NetworkClient& network_of(ConnectionId connection) = 0;
+};
+
+class Consumer : public RecordSource {
 public:
     Consumer(Env& env, ConsumerOptions options, ConsumerCallbacks callbacks);
-    ~Consumer();
+    ~Consumer() override;
 
     struct Assignment {
         TopicPartition partition;
@@ -100,7 +113,7 @@ public:
     void assign(const std::vector<Assignment>& assignments);
     /// Joins the group and reads what it gives us of these topics. Pre: a group.id, nothing
     /// assigned, some topics.
-    void subscribe(std::set<std::string> topics);
+    void subscribe(std::set<std::string> topics) override;
 
     /// Tells the group how far we are. An answer to an async commit is told at the next poll, or
     /// while we wait in one; after a sync one the application does not poll until it is answered.
@@ -125,7 +138,7 @@ public:
 
     /// At most max.poll.records records, in order of offsets within a partition; moves the
     /// positions behind them and fetches on. Empty if none are here.
-    std::vector<PolledRecords> poll();
+    std::vector<PolledRecords> poll() override;
     bool has_available() const;
 
     /// Where the next poll of the partition begins; nothing while it is being found out.
@@ -136,7 +149,7 @@ public:
     /// one of them is not known (KafkaConsumer.currentLag).
     std::optional<std::int64_t> lag(const TopicPartition& partition) const;
     /// No partition has a lag, and the group, if any, is not about to give us others.
-    bool is_caught_up() const;
+    bool is_caught_up() const override;
     /// What we read now, in order.
     PartitionList assignment() const;
     /// The member ID and generation that the application last polled with
@@ -145,11 +158,11 @@ public:
 
     /// In good order: commits if enable.auto.commit says so, gives all partitions up
     /// (`on_revoked`), leaves the group, closes, and calls `done`; within 30 s (Kafka's default).
-    void close(std::function<void()> done);
+    void close(std::function<void()> done) override;
     /// Closes the connections. Nothing is called any more.
     void close();
 
-    bool handles(ConnectionId connection) const;
+    bool handles(ConnectionId connection) const override;
     void on_connected(ConnectionId connection) { network_of(connection).on_connected(connection); }
     void on_frame(ConnectionId connection, const Frame& frame) {
         network_of(connection).on_frame(connection, frame);
@@ -229,7 +242,7 @@ private:
     Partition& add(const TopicPartition& id);
 
     // grouped.cpp
-    NetworkClient& network_of(ConnectionId connection);
+    NetworkClient& network_of(ConnectionId connection) override;
     std::unique_ptr<GroupClient> make_group();
     void own(const std::set<TopicPartition>& owned);
     void hold(const PartitionList& going);

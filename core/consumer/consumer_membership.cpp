@@ -2,24 +2,13 @@
 // (AbstractMembershipManager.java of Kafka: maybeReconcile, revokeAndAssign, transitionToFenced).
 
 #include "core/consumer/consumer_membership.h"
+#include "core/consumer/member_id.h"
 
 #include <algorithm>
 
 namespace brokerscope::core {
 
-namespace {
-
-/// As Kafka's Uuid.randomUuid, which takes none whose text begins with a dash.
-std::string draw_member_id(RandomStream& random) {
-    while (true) {
-        Uuid id;
-        for (std::uint8_t& byte : id.bytes) byte = static_cast<std::uint8_t>(random.below(256));
-        std::string text = to_string(id);
-        if (text.front() != '-') return text;
-    }
-}
-
-}  // namespace
+namespace {}  // namespace
 
 ConsumerMembership::ConsumerMembership(Env& env, CoordinatorClient& coordinator,
                                        ClusterMetadata& metadata, OwnedPartitions& owned,

@@ -20,6 +20,7 @@ struct ConfigControl {
     bool elr_enabled = false;     ///< ReplicationControl::elr_enabled
     /// The limits for a group's own settings. Null: groups have no settings.
     const GroupConfig* groups = nullptr;
+    Release release = default_release;
 };
 
 /// Errors: INVALID_REQUEST, INVALID_CONFIG, UNKNOWN_TOPIC_OR_PARTITION.

@@ -33,6 +33,8 @@ struct ControllerOptions {
     bool advertises_tool_apis = true;  ///< ApiVersions lists the reassignment APIs
     /// ApiVersions lists the APIs for SASL, ACLs and users (Api::is_for_outside).
     bool advertises_outside_apis = false;
+    /// Groups can have their own settings even without those APIs.
+    bool has_group_settings = false;
 };
 
 class Controller final : public Handler {

@@ -277,10 +277,13 @@ template <class Message>
 void Controller::Impl::alter_configs(const Request& request) {
     handle<Message>(request, [&](const Message& body) {
         MetadataRecords records;
-        const GroupConfig* groups =
-            options_.advertises_outside_apis ? &options_.config.group : nullptr;
-        const auto response = core::alter_configs(
-            {image_, options_.config.topic, replication_.elr_enabled(), groups}, body, records);
+        const GroupConfig* groups = options_.advertises_outside_apis || options_.has_group_settings
+                                        ? &options_.config.group
+                                        : nullptr;
+        const auto response =
+            core::alter_configs({image_, options_.config.topic, replication_.elr_enabled(), groups,
+                                 options_.fixes.release()},
+                                body, records);
         if (propose(records)) answer(request, response);
     });
 }

@@ -81,6 +81,7 @@ struct Apply {
     void operator()(const OffsetCommitKey&) const { refuse(); }
     void operator()(const GroupMetadataKey&) const { refuse(); }
     static void refuse() { UNREACHABLE("a record of another kind of group"); }
+    void operator()(const auto&) const { UNREACHABLE("a record of a share group"); }
 };
 
 }  // namespace

@@ -155,4 +155,12 @@ DescribeGroupsResponse::DescribedGroup GroupCoordinator::describe(const std::str
     return {.error_code = shard.error(), .group_id = group};
 }
 
+std::expected<ShareGroups*, ErrorCode> GroupCoordinator::share_groups_for(
+    std::string_view group) const {
+    const auto shard = shard_of(group);
+    if (!shard) return std::unexpected(shard.error());
+    if (ShareGroups* groups = (*shard)->share_groups_for(group)) return groups;
+    return std::unexpected(ErrorCode::group_id_not_found);
+}
+
 }  // namespace brokerscope::core

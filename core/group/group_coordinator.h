@@ -60,6 +60,9 @@ public:
     ConsumerGroupDescribeResponse::DescribedGroup describe_consumers(
         const std::string& group) const;
 
+    /// Errors: those of a coordinator, and GROUP_ID_NOT_FOUND if the group has another type.
+    std::expected<ShareGroups*, ErrorCode> share_groups_for(std::string_view group) const;
+
 private:
     /// The group without a name can have offsets, but no members, so this rejects it.
     std::expected<GroupShard*, ErrorCode> shard_of(std::string_view group) const;

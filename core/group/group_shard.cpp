@@ -88,7 +88,8 @@ void GroupShard::load(const RecordView& record, ProducerId transaction) {
     } else {
         // Its offsets may have come first, as those of a group that nobody knew.
         groups_.erase(ConsumerGroups::group_of(*key));
-        consumer_groups_.load({*key, std::move(value)});
+        const GroupRecord decoded{*key, std::move(value)};
+        if (!share_groups_.load(decoded)) consumer_groups_.load(decoded);
     }
 }
 
@@ -96,7 +97,8 @@ void GroupShard::begin() {
     Partition& partition = log_.partition();
     context_.env.tracer().emit(trace::CoordinatorStarted{
         .partition = partition.trace_name(),
-        .groups = static_cast<std::int32_t>(groups_.size()) + consumer_groups_.count(),
+        .groups = static_cast<std::int32_t>(groups_.size() + share_groups_.all().size()) +
+                  consumer_groups_.count(),
         .offsets = offsets_.count()});
     for (auto& [id, known] : groups_) {
         GroupTurn turn = this->turn();
@@ -104,6 +106,7 @@ void GroupShard::begin() {
         settle(known, turn);
     }
     consumer_groups_.begin();
+    share_groups_.begin();
     arm(consumer_groups_.due());
     expiry_timer_.arm(context_.config.offsets_retention_check_interval);
     finish();
@@ -147,7 +150,7 @@ std::int32_t GroupShard::expire(std::string_view group, std::string_view who) {
     const std::int32_t count = classic != groups_.end() ? classic->second.group.expire(who, now)
                                                         : consumer_groups_.expire(group, who);
     if (count > 0) arm(now);
-    return count;
+    return count + share_groups_.expire(group, who);
 }
 
 void GroupShard::on_time() {

@@ -17,6 +17,7 @@
 #include "core/group/group_log.h"
 #include "core/group/offset_store.h"
 #include "core/group/pending_offsets.h"
+#include "core/group/share_groups.h"
 #include "core/protocol/delete_groups.h"
 #include "core/protocol/describe_groups.h"
 #include "core/protocol/heartbeat.h"
@@ -80,6 +81,12 @@ public:
     ConsumerGroupDescribeResponse::DescribedGroup describe_consumers(
         const std::string& group) const;
     void remove(const std::string& group, Reply<DeleteGroupsResponse::DeletableGroupResult> reply);
+
+    /// Null if a group of another type has this ID.
+    ShareGroups* share_groups_for(std::string_view group) {
+        return groups_.contains(group) || consumer_groups_.find(group) != nullptr ? nullptr
+                                                                                  : &share_groups_;
+    }
 
 private:
     /// A name may come back after its group was deleted; what was asked for the old one is not for
@@ -145,6 +152,7 @@ private:
     GroupLog log_;
     Groups groups_;
     ConsumerGroups consumer_groups_;
+    ShareGroups share_groups_{context_, log_};
     OffsetStore offsets_;
     PendingOffsets pending_;
     RandomStream& member_ids_;

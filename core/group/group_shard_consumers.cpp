@@ -50,6 +50,8 @@ std::string GroupShard::random_member_id() {
 
 void GroupShard::heartbeat(const ConsumerGroupHeartbeatRequest& request, const Caller& caller,
                            Reply<ConsumerGroupHeartbeatResponse> reply) {
+    if (share_groups_.find(request.group_id) != nullptr)
+        return reply({.error_code = ErrorCode::group_id_not_found});
     ErrorCode error = ErrorCode::none;
     if (request.member_epoch == 0)
         error = replace_classic(request.group_id);

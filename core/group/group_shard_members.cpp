@@ -30,6 +30,9 @@ bool passes(const std::vector<std::string>& filter, std::string_view word) {
 
 void GroupShard::join(const JoinGroupRequest& request, const Caller& caller,
                       Reply<JoinGroupResponse> reply) {
+    if (share_groups_.find(request.group_id) != nullptr)
+        return reply(
+            {.error_code = ErrorCode::inconsistent_group_protocol, .member_id = request.member_id});
     const ConsumerGroup* const consumers = consumer_groups_.find(request.group_id);
     if (consumers != nullptr && !consumers->state().members.empty()) {
         consumer_groups_.join(
@@ -165,6 +168,7 @@ void GroupShard::list(const ListGroupsRequest& request, ListGroupsResponse& resp
             "classic");
     for (const auto& [id, group] : consumer_groups_.all())
         add(id, "consumer", to_string(group.state().phase()), "consumer");
+    for (const auto& [id, group] : share_groups_.all()) add(id, "share", group.state(), "share");
 }
 
 DescribeGroupsResponse::DescribedGroup GroupShard::describe(const std::string& id,

@@ -76,6 +76,8 @@ void GroupShard::store_offsets(const OffsetCommitRequest& request, const Caller&
                 trace_rejected(request, topic, partition, caller, error);
         reply(refuse_commit(request, error));
     };
+    if (share_groups_.find(request.group_id) != nullptr)
+        return refuse(ErrorCode::group_id_not_found);
     const bool is_new = !groups_.contains(request.group_id);
     const auto known = transaction != nullptr ? check_commit_in_transaction(request)
                                               : check_commit(request, caller.version);

@@ -13,7 +13,8 @@ bool is_legal_topic_name(std::string_view name);
 
 /// Does a topic belong to the brokers themselves? (Topic.isInternal)
 constexpr bool is_internal_topic(std::string_view name) {
-    return name == "__consumer_offsets" || name == "__transaction_state";
+    return name == "__consumer_offsets" || name == "__transaction_state" ||
+           name == "__share_group_state";
 }
 
 /// Two 64-bit draws as an id that is no reserved one and does not begin with a dash in base64.

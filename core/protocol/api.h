@@ -55,6 +55,9 @@ struct Api {
         return key == ApiKey::alter_partition_reassignments ||
                key == ApiKey::list_partition_reassignments;
     }
+    constexpr bool is_for_share_groups() const {
+        return key >= ApiKey::share_group_heartbeat && key <= ApiKey::delete_share_group_offsets;
+    }
     /// Only real clients send these, so only a cluster with an outside listener advertises them.
     constexpr bool is_for_outside() const {
         return key == ApiKey::describe_acls || key == ApiKey::create_acls ||

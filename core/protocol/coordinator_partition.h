@@ -9,6 +9,7 @@ namespace brokerscope::core {
 
 inline constexpr std::string_view offsets_topic = "__consumer_offsets";
 inline constexpr std::string_view transaction_state_topic = "__transaction_state";
+inline constexpr std::string_view share_state_topic = "__share_group_state";
 
 /// The hash of Java's String, which goes over UTF-16 units. What is no UTF-8 counts as U+FFFD, as
 /// it does when Java reads it.

@@ -2,6 +2,7 @@
 
 #include "core/protocol/decoder.h"
 #include "core/protocol/message_codec.h"
+#include "core/protocol/prefixed_fields.h"
 
 #include <array>
 #include <utility>
@@ -21,7 +22,13 @@ constexpr std::array<std::string_view, std::variant_size_v<GroupRecordKey>> key_
     "ConsumerGroupTargetAssignmentMetadata",
     "ConsumerGroupTargetAssignmentMember",
     "ConsumerGroupCurrentMemberAssignment",
-    "ConsumerGroupRegularExpression"};
+    "ConsumerGroupRegularExpression",
+    "ShareGroupMemberMetadata",
+    "ShareGroupMetadata",
+    "ShareGroupTargetAssignmentMetadata",
+    "ShareGroupTargetAssignmentMember",
+    "ShareGroupCurrentMemberAssignment",
+    "ShareGroupStatePartitionMetadata"};
 
 std::int16_t version_written(const OffsetCommitValue& value) {
     return value.expire_timestamp == -1 ? 3 : 1;
@@ -30,16 +37,6 @@ std::int16_t version_written(const GroupMetadataValue&) { return 3; }
 template <class Value>
 std::int16_t version_written(const Value&) {
     return Value::version_max;
-}
-
-/// Two bytes that say how to read the rest, and the rest.
-template <class Fields>
-Bytes encode_prefixed(std::int16_t prefix, std::int16_t version, bool flexible,
-                      const Fields& fields) {
-    return protocol_detail::encode_exactly([&]<class Sink>(Sink& sink) {
-        sink.integer(prefix);
-        Encoder<Sink>{sink, version, flexible}.structure(fields);
-    });
 }
 
 /// Calls `visit(std::integral_constant)` for the alternative that `is_wanted`, or not at all.

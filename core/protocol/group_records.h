@@ -10,6 +10,7 @@
 
 #include "core/protocol/codec.h"
 #include "core/protocol/consumer_group_records.h"
+#include "core/protocol/share_group_records.h"
 
 #include <expected>
 #include <optional>
@@ -115,14 +116,20 @@ using GroupRecordKey =
     std::variant<OffsetCommitKey, GroupMetadataKey, ConsumerGroupMetadataKey,
                  ConsumerGroupPartitionMetadataKey, ConsumerGroupMemberMetadataKey,
                  ConsumerGroupTargetAssignmentMetadataKey, ConsumerGroupTargetAssignmentMemberKey,
-                 ConsumerGroupCurrentMemberAssignmentKey, ConsumerGroupRegularExpressionKey>;
+                 ConsumerGroupCurrentMemberAssignmentKey, ConsumerGroupRegularExpressionKey,
+                 ShareGroupMemberMetadataKey, ShareGroupMetadataKey,
+                 ShareGroupTargetAssignmentMetadataKey, ShareGroupTargetAssignmentMemberKey,
+                 ShareGroupCurrentMemberAssignmentKey, ShareGroupStatePartitionMetadataKey>;
 /// In the order of the keys.
 using GroupRecordValue =
     std::variant<OffsetCommitValue, GroupMetadataValue, ConsumerGroupMetadataValue,
                  ConsumerGroupPartitionMetadataValue, ConsumerGroupMemberMetadataValue,
                  ConsumerGroupTargetAssignmentMetadataValue,
                  ConsumerGroupTargetAssignmentMemberValue,
-                 ConsumerGroupCurrentMemberAssignmentValue, ConsumerGroupRegularExpressionValue>;
+                 ConsumerGroupCurrentMemberAssignmentValue, ConsumerGroupRegularExpressionValue,
+                 ShareGroupMemberMetadataValue, ShareGroupMetadataValue,
+                 ShareGroupTargetAssignmentMetadataValue, ShareGroupTargetAssignmentMemberValue,
+                 ShareGroupCurrentMemberAssignmentValue, ShareGroupStatePartitionMetadataValue>;
 
 /// Kafka's name without its ending: `OffsetCommit`, `GroupMetadata`.
 std::string_view name_of(const GroupRecordKey& key);

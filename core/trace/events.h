@@ -11,6 +11,7 @@
 #include "core/trace/group_events.h"
 #include "core/trace/placement_events.h"
 #include "core/trace/quorum_events.h"
+#include "core/trace/share_events.h"
 #include "core/trace/transaction_events.h"
 #include "core/trace/world_events.h"
 
@@ -43,7 +44,9 @@ using Payload = std::variant<
     TxnOffsetSent, TxnEnding, TxnEnded, TxnFailed, TxnChanged, TxnPartitionAdded, TxnRejected,
     TxnOpened, TxnOffsetStored, MarkerAppended, MarkerRejected, LsoChanged, TxnSkipped,
     VoterChanged, VoteCast, QuorumElected, ControllerActivated, MetadataAppended, MetadataCommitted,
-    SnapshotWritten, SnapshotLoaded, ReassignmentStarted, ReassignmentEnded, ReadReplicaChanged>;
+    SnapshotWritten, SnapshotLoaded, ReassignmentStarted, ReassignmentEnded, ReadReplicaChanged,
+    ShareLoaded, ShareUnloaded, ShareAcquired, ShareRenewed, ShareAccepted, ShareReleased,
+    ShareArchived, ShareAdvanced, ShareAckFailed, ShareReset>;
 
 struct Event {
     EventId id;

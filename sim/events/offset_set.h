@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <iterator>
 #include <map>
+#include <optional>
 
 namespace brokerscope::sim {
 
@@ -22,7 +23,7 @@ public:
         return stretch != stretches_.end() && stretch->second <= offset;
     }
     /// Adds [from, from + count), whether or not some of them are there.
-    void insert(core::Offset from, std::int32_t count) {
+    void insert(core::Offset from, std::int64_t count) {
         if (count <= 0) return;
         core::Offset end = from + count;
         auto stretch = stretches_.lower_bound(from);
@@ -33,6 +34,22 @@ public:
         }
         stretches_.emplace_hint(stretch, end, from);
     }
+    /// The lowest member of [from, from + count).
+    std::optional<core::Offset> first_in(core::Offset from, std::int64_t count) const {
+        const auto stretch = stretches_.upper_bound(from);
+        if (stretch == stretches_.end() || stretch->second >= from + count) return std::nullopt;
+        return std::max(from, stretch->second);
+    }
+
+    void erase(core::Offset from, std::int64_t count) {
+        const core::Offset end = from + count;
+        for (auto at = stretches_.upper_bound(from); at != stretches_.end() && at->second < end;) {
+            if (at->second < from) stretches_.emplace(from, at->second);
+            at->second = end;
+            at = at->first <= end ? stretches_.erase(at) : std::next(at);
+        }
+    }
+
     void erase(core::Offset offset) {
         const auto stretch = stretches_.upper_bound(offset);
         if (stretch == stretches_.end() || stretch->second > offset) return;

@@ -7,6 +7,7 @@
 #include "core/base/assert.h"
 #include "core/base/types.h"
 #include "core/trace/field_types.h"
+#include "core/trace/share_events.h"
 
 #include <algorithm>
 #include <map>
@@ -89,6 +90,25 @@ public:
 
 private:
     std::map<core::trace::Name, core::trace::EventId> since_;  ///< brokers, any groups
+};
+
+/// A share group's start offset in a partition, according to its latest leader.
+struct ShareStart {
+    core::Offset offset{-1};  ///< -1: no leader has loaded it
+    core::trace::Name leader;
+    core::LeaderEpoch epoch = core::no_leader_epoch;
+
+    friend bool operator==(const ShareStart&, const ShareStart&) = default;
+    bool is_known() const { return offset >= core::Offset{0}; }
+    /// False if `node` is a former leader.
+    bool load(core::trace::Name node, const core::trace::ShareLoaded& fact) {
+        if (fact.epoch < epoch) return false;
+        *this = {fact.start_offset, node, fact.epoch};
+        return true;
+    }
+    void advance(core::trace::Name node, const core::trace::ShareAdvanced& fact) {
+        if (node == leader) offset = fact.start_offset;
+    }
 };
 
 }  // namespace brokerscope::sim

@@ -8,11 +8,13 @@
 #include "sim/run/consumer_rules.h"
 #include "sim/run/controllers.h"
 #include "sim/run/guests.h"
+#include "sim/run/operator.h"
 #include "sim/scenario/bootstrap.h"
 #include "sim/scenario/client_config.h"
 #include "sim/scenario/disk_size.h"
 #include "sim/scenario/limits.h"
 #include "sim/scenario/role_settings.h"
+#include "sim/scenario/share_groups.h"
 #include "sim/scenario/transactions.h"
 #include "sim/world/app/admin.h"
 #include "sim/world/app/application.h"
@@ -118,6 +120,12 @@ bool advertises_outside_apis(const scenario::Scenario& scenario) {
     return scenario.cluster.has_outside_apis && scenario.came.outside != nullptr;
 }
 
+bool has_share_groups(const scenario::Scenario& scenario) {
+    return scenario.cluster.fixes.release() >= core::share_groups_release &&
+           (advertises_outside_apis(scenario) || scenario::has_share_consumers(scenario) ||
+            !scenario.cluster.groups.empty());
+}
+
 std::vector<core::ControllerOptions> controller_options(const scenario::Scenario& scenario) {
     std::vector<core::ControllerOptions> all;
     for (const scenario::Controller& controller : scenario.cluster.controllers) {
@@ -129,6 +137,7 @@ std::vector<core::ControllerOptions> controller_options(const scenario::Scenario
         options.voters = voters_of(scenario);
         options.advertises_tool_apis = advertises_tool_apis(scenario);
         options.advertises_outside_apis = advertises_outside_apis(scenario);
+        options.has_group_settings = !scenario.cluster.groups.empty();
         apply(options.config, scenario::controller_settings(scenario.cluster, controller));
     }
     return all;
@@ -162,6 +171,11 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
     if (!broker.config.contains("transaction.state.log.min.isr"))
         transactions.state_log_min_isr = std::min<std::int32_t>(
             transactions.state_log_min_isr, transactions.state_log_replication_factor);
+    core::ShareConfig& share = options.config.group.share;
+    lower_default("share.coordinator.state.topic.replication.factor",
+                  share.state_replication_factor);
+    lower_default("share.coordinator.state.topic.min.isr", share.state_min_isr);
+    options.has_share_groups = has_share_groups(scenario);
     options.transaction_version = scenario.cluster.transaction_version;
     options.advertises_tool_apis = advertises_tool_apis(scenario);
     options.advertises_outside_apis = advertises_outside_apis(scenario);
@@ -384,6 +398,7 @@ void add_nodes(World& world, const scenario::Scenario& scenario, std::uint64_t s
     for (const scenario::Client& client : scenario.clients)
         if (client.quota != scenario::Quota{})
             tasks.orders.push_back({quota_request({client.id}, client.quota), {}});
+    add_group_tasks(tasks, scenario);
     world.add_node({.name = "admin",
                     .make = [controllers = controller_endpoints(scenario),
                              brokers = broker_endpoints(scenario), &tasks](core::Env& env) {
@@ -540,6 +555,13 @@ std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
         if (!scenario.came.outside) rule.by_fault = settings_by_fault(scenario, topic);
         for (; rule.partition.index < topic.partitions_max(); ++rule.partition.index)
             rules.push_back(rule);
+    }
+    if (has_share_groups(scenario)) {
+        const core::ShareConfig share =
+            broker_options(scenario, scenario.cluster.brokers.front()).config.group.share;
+        rules.push_back({{names.intern(core::share_state_topic), PartitionRule::all},
+                         std::min(share.state_min_isr, share.state_replication_factor),
+                         rule_of_internal_topics(scenario).unclean_elections});
     }
     if (!scenario::has_transactions(scenario) && !scenario.came.outside) return rules;
     const core::TransactionConfig config =

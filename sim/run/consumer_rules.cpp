@@ -32,7 +32,8 @@ ScopeRule rule_for(const scenario::Scenario& scenario, trace::NameTable& names,
                    .is_group = !group.empty(),
                    .processes = true,
                    .begins_at_start = resets_to_earliest(*first.client),
-                   .effect = first.consumer->process.effect};
+                   .effect = first.consumer->process.effect,
+                   .is_share = first.consumer->is_share};
     // A group may have a thousand members, and its topics as many partitions.
     std::set<trace::Partition> assigned;
     std::set<trace::Name> subscribed;

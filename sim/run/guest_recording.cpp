@@ -157,6 +157,7 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
         if (client.consumer) {
             json["consumer"] = client.consumer->config;
             json["subscribe"] = client.consumer->subscribe;
+            if (client.consumer->is_share) json["share"] = true;
         }
         header.more.emplace_back(client_key, text(json));
     }
@@ -233,6 +234,7 @@ void add_client(const nlohmann::json& json, scenario::Scenario& scenario) {
     if (json.contains("producer")) client.producer.emplace().config = settings_in(json["producer"]);
     if (!json.contains("consumer")) return;
     client.consumer.emplace().config = settings_in(json["consumer"]);
+    client.consumer->is_share = json.contains("share");
     if (json.contains("subscribe"))
         for (const auto& topic : json["subscribe"])
             if (topic.is_string() && scenario.topic(topic.get<std::string>()) != nullptr)

@@ -211,9 +211,9 @@ void Guests::add_to(scenario::Scenario& scenario) const {
                 client.producer->config["transaction.timeout.ms"] = std::to_string(timeout);
         }
         if (!who->memory.read_topics.empty()) {
-            client.consumer.emplace();
+            client.consumer.emplace().is_share = who->memory.is_share;
             if (!who->memory.group.empty()) client.consumer->config["group.id"] = who->memory.group;
-            if (!who->memory.reads_uncommitted)
+            if (!who->memory.reads_uncommitted && !who->memory.is_share)
                 client.consumer->config["isolation.level"] = "read_committed";
             for (const trace::Name topic : who->memory.read_topics)
                 if (scenario.topic(world_.names().text(topic)) != nullptr)

@@ -115,4 +115,17 @@ void Operator::on_event(const core::trace::Event& event) {
     world_.at(world_.now(), Rank::story, [this, admin] { world_.start(admin); });
 }
 
+void add_group_tasks(AdminTasks& tasks, const scenario::Scenario& scenario) {
+    for (const scenario::Client& client : scenario.clients)
+        if (client.consumer && client.consumer->is_share)
+            tasks.share_groups.insert(client.consumer->group());
+    for (const auto& [group, settings] : scenario.cluster.groups) {
+        core::IncrementalAlterConfigsRequest request{
+            .resources = {{.resource_type = core::group_resource, .resource_name = group}}};
+        for (const auto& [name, value] : settings)
+            request.resources.front().configs.push_back({.name = name, .value = value});
+        tasks.orders.push_back({std::move(request), {}});
+    }
+}
+
 }  // namespace brokerscope::sim

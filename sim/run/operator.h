@@ -42,4 +42,7 @@ private:
     const scenario::Cluster* cluster_ = nullptr;
 };
 
+/// The settings of single groups, which are set before time 0.
+void add_group_tasks(AdminTasks& tasks, const scenario::Scenario& scenario);
+
 }  // namespace brokerscope::sim

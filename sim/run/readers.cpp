@@ -29,7 +29,7 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
         consumer.reading_scope = reads_apart ? scopes_.size() : consumer.scope;
         if (reads_apart) scopes_.emplace_back();
         scopes_[consumer.reading_scope].reads_committed |= scenario::reads_committed(client);
-        consumer_of_node_[node] = i;
+        if (!client.consumer->is_share) consumer_of_node_[node] = i;
         consumer.commits_resets = !client.profile.starts_with("librdkafka") ||
                                   !core::is_corrected(scenario.cluster.fixes);
         for (const std::string& topic : client.consumer->subscribe)
@@ -78,8 +78,10 @@ void Readers::judge(Scope& scope, trace::Partition partition, const Progress& pr
     const bool is_beyond = scope.is_group && reader.position > end;
     const auto held = scope.reads_committed ? held_at_.find(partition) : held_at_.end();
     const core::Offset readable = held == held_at_.end() ? end : held->second;
-    note(scope.unread,
-         exists && (std::max(reader.position, core::Offset{0}) < readable || is_beyond));
+    note(
+        scope.unread,
+        exists && (std::max({reader.position, progress.share.offset, core::Offset{0}}) < readable ||
+                   is_beyond));
     note(scope.uncommitted,
          exists && progress.has_polled &&
              reader.committed <
@@ -215,6 +217,21 @@ void Readers::on(const trace::Event&, const trace::TopicDeleted& fact) {
                 deleted_.insert(partition);
                 moved_.insert(partition);
             }
+}
+
+ShareStart* Readers::share_start(trace::Name group, trace::Partition partition) {
+    const auto known = scope_of_group_.find(group);
+    return known == scope_of_group_.end() ? nullptr
+                                          : &change(scopes_[known->second], partition).share;
+}
+
+void Readers::on(const trace::Event& event, const trace::ShareLoaded& fact) {
+    if (ShareStart* start = share_start(fact.group, fact.partition)) start->load(event.node, fact);
+}
+
+void Readers::on(const trace::Event& event, const trace::ShareAdvanced& fact) {
+    if (ShareStart* start = share_start(fact.group, fact.partition))
+        start->advance(event.node, fact);
 }
 
 }  // namespace brokerscope::sim

@@ -44,6 +44,7 @@ private:
         bool has_changed = false;  ///< since it was judged
         /// Where it was before it skipped markers, which an application need not commit.
         std::optional<core::Offset> before_skip = std::nullopt;
+        ShareStart share = {};
     };
     /// A group, or a consumer without one.
     struct Scope {
@@ -90,6 +91,11 @@ private:
     void on(const core::trace::Event& event, const core::trace::TxnSkipped& fact);
     void on(const core::trace::Event& event, const core::trace::LeaderStarted& fact);
     void on(const core::trace::Event& event, const core::trace::TopicDeleted& fact);
+
+    void on(const core::trace::Event& event, const core::trace::ShareLoaded& fact);
+    void on(const core::trace::Event& event, const core::trace::ShareAdvanced& fact);
+    /// A share group has read a partition when its start offset is at the end.
+    ShareStart* share_start(core::trace::Name group, core::trace::Partition partition);
 
     const Replication& replication_;
     std::vector<Scope> scopes_;

@@ -7,7 +7,7 @@ brokerscope_library(sim/scenario
             pasted_settings.cpp pipelines.cpp profiles.cpp read_clients.cpp read_cluster.cpp
             read_consumers.cpp read_cluster_changes.cpp
             read_controllers.cpp read_events.cpp read_expect.cpp read_faults.cpp
-            read_transactions.cpp
+            read_share_groups.cpp read_transactions.cpp
             respelling.cpp scalar_source.cpp scenario.cpp schema.cpp secrets.cpp set_path.cpp
             setting_catalog.cpp setting_hints.cpp settings.cpp shaped_value.cpp shapes.cpp
             stored_text.cpp transactions.cpp typing.cpp utf8.cpp validate.cpp variant_title.cpp

@@ -126,7 +126,8 @@ constexpr Key fails_keys[] = {
 };
 const Shape fails_entry_shape{.what = "a failure", .keys = fails_keys};
 const Shape fails_shape{.what = "a list of failures", .item = &fails_entry_shape};
-constexpr std::string_view on_error_words[] = {"retry", "skip", "park-key", "stop"};
+constexpr std::string_view on_error_words[] = {"retry", "skip",    "park-key",
+                                               "stop",  "release", "reject"};
 constexpr Key dead_letter_keys[] = {
     {"dead-letter", &topic_name_shape, {}, "the dead-letter topic for records that fail", true},
 };
@@ -185,7 +186,12 @@ constexpr Key process_keys[] = {
      "the number of worker threads, and how records are assigned to them"},
     {"fails", &fails_shape, {}, "records that fail to process"},
     {"on.error", &on_error_shape, "retry",
-     "what to do when processing fails: retry, skip, {dead-letter: TOPIC}, park-key or stop"},
+     "what to do when processing fails: retry, skip, {dead-letter: TOPIC}, park-key or stop; a "
+     "share consumer can also release or reject"},
+    {"renew",
+     &duration_shape,
+     {},
+     "how often a share consumer renews the locks of unfinished records"},
     {"hands.over", &boolean_shape, "false",
      "hand records to the worker threads and keep polling while they work"},
     {"on.revoke", &on_revoke_shape, "commit",
@@ -293,6 +299,7 @@ constexpr Key client_keys[] = {
      {},
      "how long the producer waits for outstanding responses when it closes"},
     {"consumer", &consumer_shape, {}, "consumer settings, by their Kafka names"},
+    {"share-consumer", &consumer_shape, {}, "the same for a member of a share group (Kafka 4.2)"},
     {"assign", &assign_shape, {}, "the partitions to consume, assigned manually"},
     {"seek", &seek_shape, {}, "where to start consuming, regardless of committed offsets"},
     {"process", &process_shape, {}, "how the application processes consumed records"},

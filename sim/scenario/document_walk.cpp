@@ -36,7 +36,7 @@ std::optional<core::ConfigRole> settings_at(DocumentPath path) {
     const std::size_t size = path.size();
     if (size == 3 && path[0] == "clients") {
         if (path[2] == "producer") return core::ConfigRole::producer;
-        if (path[2] == "consumer") return core::ConfigRole::consumer;
+        if (path[2] == "consumer" || path[2] == "share-consumer") return core::ConfigRole::consumer;
     }
     if (size == 2 && path[0] == "cluster" &&
         (path[1] == "broker.config" || path[1] == "controller.config"))

@@ -352,9 +352,10 @@ const Shape metrics_shape{
     .what = "a map of metrics", .names = Names::metrics, .value = &comparison_shape};
 const Shape kind_shape{.what = "an event type", .scalar = Form::event_kind};
 const Shape reaches_shape{.what = "a list of event types", .item = &kind_shape};
-constexpr Words invariant_words[] = {
-    "I-epoch", "I-truehw", "I-match", "I-log", "I-leader", "I-strong", "I-trunc",  "I-disk",
-    "I-pid",   "I-group",  "Q-conv",  "I-lso", "I-txn",    "I-vote",   "I-commit", "I-meta"};
+constexpr Words invariant_words[] = {"I-epoch",  "I-truehw", "I-match", "I-log",  "I-leader",
+                                     "I-strong", "I-trunc",  "I-disk",  "I-pid",  "I-group",
+                                     "Q-conv",   "I-lso",    "I-txn",   "I-vote", "I-commit",
+                                     "I-meta",   "I-lock",   "I-accept"};
 constexpr Words invariant_pending[] = {"I-chain", "I-super", "I-read"};
 const Shape invariant_shape{
     .what = "an invariant", .words = invariant_words, .pending_words = invariant_pending};

@@ -36,7 +36,8 @@ std::optional<Includer> includer_at(DocumentPath path) {
     if (path[0] == "cluster" && path[1] == "brokers") return Includer::broker;
     if (path[0] == "cluster" && path[1] == "topics") return Includer::topic;
     if (path[0] == "clients" && path[2] == "producer") return Includer::producer;
-    if (path[0] == "clients" && path[2] == "consumer") return Includer::consumer;
+    if (path[0] == "clients" && (path[2] == "consumer" || path[2] == "share-consumer"))
+        return Includer::consumer;
     return std::nullopt;
 }
 

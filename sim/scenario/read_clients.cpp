@@ -3,6 +3,7 @@
 #include "sim/scenario/profiles.h"
 #include "sim/scenario/readers.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/share_groups.h"
 
 #include <fmt/format.h>
 
@@ -250,6 +251,7 @@ void check_halves(const ShapedValue& view, bool produces,
     needs("close.timeout", produces, "send");
     needs("seek", consumes, "subscribe");
     needs("consumer", consumes, "subscribe");
+    needs("share-consumer", consumes, "subscribe");
     needs("process", consumes, "subscribe");
     const bool is_outside = view["profile"].string() == Client::outside;
     if (is_outside && (produces || consumes))
@@ -342,7 +344,12 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
         if (produces)
             check_bootstrap(body["producer"], client.producer->config, cluster, diagnostics);
         if (consumes) {
-            check_bootstrap(body["consumer"], client.consumer->config, cluster, diagnostics);
+            if (const auto own = cluster.groups.find(client.consumer->group());
+                own != cluster.groups.end())
+                client.consumer->group_config = own->second;
+            check_share_consumer(body, *client.consumer, cluster, clients, diagnostics);
+            check_bootstrap(body[settings_key(*client.consumer)], client.consumer->config, cluster,
+                            diagnostics);
             check_bootstrap(body["producer"], client.consumer->output, cluster, diagnostics);
         }
         check_halves(body, produces, client.consumer, diagnostics);

@@ -77,6 +77,7 @@ public:
         for (const ShapedValue& fix : view["without"].items())
             if (const auto known = core::fix_from(fix.text()))
                 cluster_.fixes = cluster_.fixes.without(*known);
+        read_groups(view["groups"], cluster_, diagnostics_);
         if (cluster_.config.contains(assignment_interval) &&
             !cluster_.fixes.has(core::Fix::kip_1263))
             diagnostics_.remark(

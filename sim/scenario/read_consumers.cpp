@@ -3,6 +3,7 @@
 #include "sim/scenario/profiles.h"
 #include "sim/scenario/readers.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/share_groups.h"
 
 #include <fmt/format.h>
 
@@ -43,9 +44,13 @@ void read_on_error(const ShapedValue& view, Process& process) {
         process.dead_letter = view["dead-letter"].string();
         return;
     }
-    process.on_error = read_word<OnError>(
-        view, {{"skip", OnError::skip}, {"park-key", OnError::park_key}, {"stop", OnError::stop}},
-        OnError::retry);
+    process.on_error = read_word<OnError>(view,
+                                          {{"skip", OnError::skip},
+                                           {"park-key", OnError::park_key},
+                                           {"stop", OnError::stop},
+                                           {"release", OnError::release},
+                                           {"reject", OnError::reject}},
+                                          OnError::retry);
 }
 
 Commit read_commit(const ShapedValue& view) {
@@ -96,6 +101,7 @@ Process read_process(const ShapedValue& view) {
         process.fails.push_back(std::move(fails));
     }
     read_on_error(view["on.error"], process);
+    if (view["renew"].in_file()) process.renew = view["renew"].duration();
     process.hands_over = view["hands.over"].boolean();
     process.commits_on_revoke = view["on.revoke"].text() != "nothing";
     process.effect = view["effect"].string();
@@ -166,14 +172,16 @@ void check_group(const ShapedValue& view, const ConsumerSpec& consumer, Diagnost
 
 ConsumerSpec read_consumer(const ShapedValue& view, Diagnostics& diagnostics) {
     ConsumerSpec consumer;
-    consumer.config = with_profile(read_settings(view["consumer"], core::ConfigRole::consumer),
+    consumer.is_share = view["share-consumer"].in_file();
+    const ShapedValue settings = view[settings_key(consumer)];
+    consumer.config = with_profile(read_settings(settings, core::ConfigRole::consumer),
                                    view["profile"].text(), core::ConfigRole::consumer);
     for (std::string& said : take_as_before(consumer.config, core::ConfigRole::consumer))
-        diagnostics.remark(view["consumer"].place(), std::move(said));
+        diagnostics.remark(settings.place(), std::move(said));
     if (auto doubt = doubt_about_assignors(consumer.config, view["profile"].text()))
-        diagnostics.remark(view["consumer"].place(), std::move(*doubt));
+        diagnostics.remark(settings.place(), std::move(*doubt));
     if (const auto why = find_contradiction(core::ConfigRole::consumer, consumer.config))
-        diagnostics.add(view["consumer"].place(), *why);
+        diagnostics.add(settings.place(), *why);
     for (const ShapedValue& partition : view["assign"].items_or_self()) {
         if (!parse_partition(partition.text())) continue;
         core::TopicPartition assigned = partition.partition();
@@ -188,7 +196,7 @@ ConsumerSpec read_consumer(const ShapedValue& view, Diagnostics& diagnostics) {
     consumer.process = read_process(view["process"]);
     check_group(view, consumer, diagnostics);
     // Who commits itself leaves nothing to the consumer.
-    if (consumer.process.commit.when != Commit::When::automatic)
+    if (consumer.process.commit.when != Commit::When::automatic && !consumer.is_share)
         consumer.config.insert_or_assign("enable.auto.commit", "false");
     if (consumer.process.on_error == OnError::dead_letter || !consumer.process.emit.empty()) {
         consumer.output = read_producer_settings(view, diagnostics);

@@ -99,4 +99,11 @@ Enum read_word(const ShapedValue& view,
     return otherwise;
 }
 
+/// `cluster.groups`. Pre: the cluster's version and settings have been read.
+void read_groups(const ShapedValue& view, Cluster& cluster, Diagnostics& diagnostics);
+/// What only a share consumer can do, and what it cannot.
+void check_share_consumer(const ShapedValue& view, const ConsumerSpec& consumer,
+                          const Cluster& cluster, const std::vector<Client>& earlier,
+                          Diagnostics& diagnostics);
+
 }  // namespace brokerscope::sim::scenario

@@ -86,6 +86,7 @@ struct Cluster {
     std::optional<Settings> controller_config = {};
     /// False for a recording of release 0.2.0 or earlier, which had no SASL, ACLs or users.
     bool has_outside_apis = true;
+    std::map<std::string, Settings> groups = {};  ///< the settings of single groups
     /// How many brokers boot with the cluster.
     std::size_t initial_brokers() const;
     friend bool operator==(const Cluster&, const Cluster&) = default;
@@ -127,7 +128,7 @@ struct Fails {
     friend bool operator==(const Fails&, const Fails&) = default;
 };
 enum class ThreadsBy : std::uint8_t { record, key, partition };
-enum class OnError : std::uint8_t { retry, skip, dead_letter, park_key, stop };
+enum class OnError : std::uint8_t { retry, skip, dead_letter, park_key, stop, release, reject };
 
 /// When an application tells its group how far it is.
 struct Commit {
@@ -178,6 +179,8 @@ struct Process {
     /// After an aborted transaction, it goes back to the first record of that transaction.
     bool rewinds = true;
     std::vector<std::int64_t> abort = {};  ///< the transactions that it aborts, from 1
+    /// How often a share consumer renews the locks of its unfinished records.
+    std::optional<core::Duration> renew = {};
     friend bool operator==(const Process&, const Process&) = default;
 };
 
@@ -196,8 +199,10 @@ struct ConsumerSpec {
     std::vector<std::string> subscribe;  ///< topics; then the group gives the partitions
     std::optional<Seek> seek;
     Process process;
-    Settings output;  ///< of the producer that writes what comes of processing: dead letters
-    std::string group() const;  ///< its group.id; empty: none
+    Settings output;        ///< of the producer that writes what comes of processing: dead letters
+    bool is_share = false;  ///< its group is a share group
+    Settings group_config = {};  ///< its entry in `Cluster::groups`
+    std::string group() const;   ///< its group.id; empty: none
     friend bool operator==(const ConsumerSpec&, const ConsumerSpec&) = default;
 };
 

@@ -5,6 +5,7 @@
 #include "sim/scenario/setting_catalog.h"
 
 #include "core/config/broker_config.h"
+#include "core/config/share_config.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/librdkafka_settings.h"
 #include "sim/scenario/setting_hints.h"
@@ -288,7 +289,12 @@ SettingClass classify_setting(ConfigRole role, std::string_view profile, std::st
     SettingClass found =
         look_up_setting(role, is_client_role(role) && is_librdkafka(profile), name, value);
     if (found.kind == SettingClass::Kind::unknown)
-        found.message = unknown_setting(role, profile, name);
+        found.message =
+            std::ranges::count(core::share_group_keys(core::release_lines.back()), name,
+                               &core::ConfigKey::name) > 0
+                ? fmt::format("{} is a setting of a share group; move it to cluster.groups.GROUP",
+                              name)
+                : unknown_setting(role, profile, name);
     return found;
 }
 

@@ -4,6 +4,7 @@
 #include "sim/scenario/forms.h"
 #include "sim/scenario/readers.h"
 #include "sim/scenario/role_settings.h"
+#include "sim/scenario/share_groups.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
@@ -57,6 +58,9 @@ constexpr InternalTopicUse use_by_groups{internal_replication_factors[0], "__con
 constexpr InternalTopicUse use_by_transactions{internal_replication_factors[1],
                                                "__transaction_state", "transaction",
                                                "transaction.state.log.min.isr"};
+constexpr InternalTopicUse use_by_share_groups{"share.coordinator.state.topic.replication.factor",
+                                               "__share_group_state", "share group",
+                                               "share.coordinator.state.topic.min.isr"};
 
 std::int64_t replicas_of(const InternalTopicUse& use, const Cluster& cluster) {
     const Settings& config = cluster.brokers.front().config;
@@ -121,9 +125,16 @@ void remark_on_cluster_settings(const ShapedValue& view, const Scenario& scenari
         remark_on_internal_topic(view, use_by_groups, cluster, diagnostics);
     if (is_served || has_transactions(scenario))
         remark_on_internal_topic(view, use_by_transactions, cluster, diagnostics);
+    if (has_share_consumers(scenario) ||
+        (is_served && cluster.fixes.release() >= core::share_groups_release))
+        remark_on_internal_topic(view, use_by_share_groups, cluster, diagnostics);
 }
 
 bool can_coordinate_groups(const Cluster& cluster) { return is_writable(use_by_groups, cluster); }
+
+bool can_coordinate_share_groups(const Cluster& cluster) {
+    return is_writable(use_by_share_groups, cluster);
+}
 
 bool can_coordinate_transactions(const Cluster& cluster) {
     return is_writable(use_by_transactions, cluster);

@@ -13,6 +13,7 @@ void remark_on_cluster_settings(const ShapedValue& view, const Scenario& scenari
 
 /// False if the settings keep Kafka from creating or writing the coordinators' internal topic.
 bool can_coordinate_groups(const Cluster& cluster);
+bool can_coordinate_share_groups(const Cluster& cluster);
 bool can_coordinate_transactions(const Cluster& cluster);
 
 /// Gives the settings the effect that they had in release 0.2.0, for its traces.

@@ -163,6 +163,10 @@ constexpr Key topic_keys[] = {
 };
 constexpr std::string_view topic_words[] = {"automatic"};
 const Shape topic_shape{.what = "a topic", .words = topic_words, .keys = topic_keys};
+const Shape group_settings_shape{
+    .what = "group settings", .own_names = Form::name, .value = &any_shape};
+const Shape groups_shape{
+    .what = "a map of groups", .own_names = Form::text, .value = &group_settings_shape};
 const Shape topics_shape{.what = "a map of topics", .own_names = Form::name, .value = &topic_shape};
 
 constexpr auto create_topic_keys = [] {
@@ -205,6 +209,7 @@ constexpr Key cluster_keys[] = {
      &topics_shape,
      {},
      "topics that exist from the start, or that are created automatically"},
+    {"groups", &groups_shape, {}, "the settings of single groups, such as share.auto.offset.reset"},
     include_keys[0],
 };
 

@@ -51,8 +51,10 @@ bool uses_transaction_version_2(const Scenario& scenario, const Client& client) 
 
 bool reads_committed(const Client& client) {
     if (!client.consumer) return false;
-    const auto level = client.consumer->config.find("isolation.level");
-    return level != client.consumer->config.end() && level->second == "read_committed";
+    const ConsumerSpec& consumer = *client.consumer;
+    const Settings& config = consumer.is_share ? consumer.group_config : consumer.config;
+    const auto level = config.find(consumer.is_share ? "share.isolation.level" : "isolation.level");
+    return level != config.end() && level->second == "read_committed";
 }
 
 }  // namespace brokerscope::sim::scenario

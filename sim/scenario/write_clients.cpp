@@ -37,7 +37,8 @@ std::string write_fails(const Process& process) {
 }
 
 std::string write_on_error(const Process& process) {
-    constexpr std::string_view words[] = {"retry", "skip", "", "park-key", "stop"};
+    constexpr std::string_view words[] = {"retry", "skip",    "",      "park-key",
+                                          "stop",  "release", "reject"};
     if (process.on_error == OnError::dead_letter)
         return FlowMap{}.add("dead-letter", yaml_scalar(process.dead_letter)).text();
     return std::string(words[static_cast<std::size_t>(process.on_error)]);
@@ -98,6 +99,7 @@ std::vector<std::pair<std::string, std::string>> write_process(const Process& pr
                                         .text());
     if (!process.fails.empty()) entries.emplace_back("fails", write_fails(process));
     entries.emplace_back("on.error", write_on_error(process));
+    if (process.renew) entries.emplace_back("renew", to_string(*process.renew));
     if (process.hands_over) entries.emplace_back("hands.over", "true");
     if (!process.commits_on_revoke) entries.emplace_back("on.revoke", "nothing");
     if (!process.effect.empty()) entries.emplace_back("effect", yaml_scalar(process.effect));

@@ -1,8 +1,10 @@
 #include "sim/scenario/writer.h"
 
+#include "core/config/share_config.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/share_groups.h"
 #include "sim/scenario/transactions.h"
 #include "sim/scenario/writer_parts.h"
 #include "sim/scenario/yaml_text.h"
@@ -72,8 +74,22 @@ private:
         line(0, "settle", settles[static_cast<std::size_t>(scenario_.settle)]);
     }
 
+    /// Share groups and consumer groups have different settings. The defaults of the internal topic
+    /// are omitted too, because they shrink to fit the cluster.
+    Settings without_idle_defaults(Settings all, const Settings& own, std::string_view key) const {
+        const bool shares = key != "consumer" && has_share_consumers(scenario_);
+        std::erase_if(all, [&](const auto& setting) {
+            const std::string& name = setting.first;
+            if (own.contains(name)) return false;
+            if (core::is_share_setting(name)) return !shares || name.contains(".state.topic.");
+            return key == "share-consumer" && std::ranges::count(not_for_share_consumers, name) > 0;
+        });
+        return all;
+    }
+
     std::string settings(core::ConfigRole role, Settings values) {
-        if (options_.configuration_defaults) values = with_defaults(role, values);
+        if (options_.configuration_defaults)
+            values = without_idle_defaults(with_defaults(role, values), values, "");
         FlowMap map;
         for (const auto& [name, value] : values)
             map.add(name, yaml_scalar(write_setting(role, name, value)));
@@ -87,7 +103,8 @@ private:
             if (!values.empty()) line(indent, key, settings(role, std::move(values)));
             return;
         }
-        const Settings own = std::exchange(values, with_defaults(role, profile, values));
+        const Settings own = std::exchange(
+            values, without_idle_defaults(with_defaults(role, profile, values), values, key));
         if (!scenario_.cluster.fixes.has(core::Fix::kip_1263))
             std::erase_if(values, [&](const auto& one) {
                 return one.first.ends_with(".assignment.interval.ms") && !own.contains(one.first);
@@ -184,6 +201,14 @@ private:
         if (cluster.transaction_version < default_transaction_version(cluster.fixes.release()))
             line(2, "features",
                  fmt::format("{{transaction.version: {}}}", cluster.transaction_version));
+        if (!cluster.groups.empty()) line(2, "groups", "");
+        for (const auto& [group, config] : cluster.groups) {
+            FlowMap map;
+            for (const auto& [name, value] : config)
+                map.add(name, yaml_scalar(
+                                  write_setting(core::ConfigRole::broker, "group." + name, value)));
+            line(4, yaml_scalar(group), map.text());
+        }
         std::vector<std::string> without;
         for (std::size_t i = 0; i < core::fix_count; ++i)
             if (const auto fix = static_cast<core::Fix>(i); cluster.fixes.is_taken_out(fix))
@@ -280,7 +305,8 @@ private:
     }
 
     void consumer(const ConsumerSpec& consumer, std::string_view profile) {
-        settings_block(4, "consumer", core::ConfigRole::consumer, consumer.config, profile);
+        settings_block(4, settings_key(consumer), core::ConfigRole::consumer, consumer.config,
+                       profile);
         std::vector<std::string> partitions;
         for (const core::TopicPartition& partition : consumer.assign)
             partitions.push_back(yaml_scalar(core::to_string(partition)));

@@ -111,6 +111,9 @@ constexpr std::array rows{
     Row{Mutant::commits_without_majority, "commits_without_majority", "controller-cut-off",
         "I-commit"},
     Row{Mutant::metadata_tail_kept, "metadata_tail_kept", "controller-cut-off", "I-meta"},
+    Row{Mutant::share_lock_ignored, "share_lock_ignored", "share-group", "I-lock"},
+    Row{Mutant::share_updates_unread, "share_updates_unread", "share-group", "I-accept"},
+    Row{Mutant::share_release_accepts, "share_release_accepts", "share-group", "lost-effect"},
 };
 
 Names words(std::string_view text) {

@@ -20,6 +20,7 @@ struct Story {
     std::string_view database = "";  ///< of `shop`
     std::string_view more_topics = "";
     std::string_view controllers = "1";
+    std::string_view more_cluster = "";
 };
 
 constexpr std::string_view one_partition = "partitions: 1, replicas: [[1, 2, 3]]";
@@ -226,6 +227,19 @@ constexpr std::array stories{
           R"(
   - {when: {txn.ending: {}}, do: {crash: billing}, for: 500ms})",
           "dup-delivery", "", "invoices: {}"},
+    // A record is released until it succeeds. Then the leader and the share coordinator restart.
+    Story{"share-group", one_partition, idempotent, twenty, R"(
+    instances: 2
+    share-consumer: {group.id: billing, share.acknowledgement.mode: explicit}
+    subscribe: orders
+    process: {takes: [{record: shop/3, is: 1s}, 10ms], fails: [{record: shop/3, until: 7500ms}],
+              on.error: release, effect: charge})",
+          R"(
+  - {at: 12s, do: {crash: [broker-1, broker-2, broker-3]}, for: 1s}
+  - {at: 17s, do: {send: {client: shop, topic: orders}}})",
+          "dup-delivery order-key order-global", "", "", "1", R"(
+  version: "4.2"
+  groups: {billing: {share.auto.offset.reset: earliest}})"},
     // Both followers time out at the same moment, and run in the same epoch.
     Story{"controller-dies", one_partition, idempotent, twenty, alone, R"yaml(
   - {at: 1s, do: {crash: "controller()"}, for: 8s})yaml",
@@ -259,6 +273,7 @@ duration: 20s
 cluster:
   controllers: )";
     text += found->controllers;
+    text += found->more_cluster;
     text += R"(
   brokers: 3
   config: {min.insync.replicas: 2, broker.session.timeout.ms: 1500, broker.heartbeat.interval.ms: 300,

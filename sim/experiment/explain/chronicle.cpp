@@ -15,15 +15,16 @@ bool is_state_change(const Moment& one) {
     if (const auto* lost = one.as<MessageLost>()) return lost->api == core::ApiKey::produce;
     if (const auto* marker = one.as<MarkerAppended>()) return marker->role == Role::leader;
     if (one.error != core::ErrorCode::none) return !one.is<BatchRejected, ProduceHandled>();
-    return one.is<
-        FaultFired, FaultTouched, FaultEnded, NodeStarted, NodeStopped, NodeCrashed, NodePaused,
-        NodeResumed, DiskLost, DiskDamaged, DiskFailed, LogDirFailed, ReplicaOffline, BrokerFenced,
-        TopicDeleted, LeaderElected, LeaderStarted, IsrShrunk, IsrExpanded, IsrProposed,
-        LogTruncated, LogRecovered, LogStartAdvanced, ProducersExpired, ReassignmentStarted,
-        ControllerActivated, ClientThrottled, RequestRejected, BatchSplit, ApplicationStopped,
-        trace::PositionReset, ReadReplicaChanged, MemberJoined, MemberLeft, PollOverdue,
-        GroupRebalancing, GroupRebalanced, PartitionAssigned, PartitionAcquired, PartitionRevoked,
-        OffsetsCommitted, OffsetsExpired, TxnEnding, TxnEnded, TxnChanged, LsoChanged, RunPhase>();
+    return one.is<FaultFired, FaultTouched, FaultEnded, NodeStarted, NodeStopped, NodeCrashed,
+                  NodePaused, NodeResumed, DiskLost, DiskDamaged, DiskFailed, LogDirFailed,
+                  ReplicaOffline, BrokerFenced, TopicDeleted, LeaderElected, LeaderStarted,
+                  IsrShrunk, IsrExpanded, IsrProposed, LogTruncated, LogRecovered, LogStartAdvanced,
+                  ProducersExpired, ReassignmentStarted, ControllerActivated, ClientThrottled,
+                  RequestRejected, BatchSplit, ApplicationStopped, trace::PositionReset,
+                  ReadReplicaChanged, MemberJoined, MemberLeft, PollOverdue, GroupRebalancing,
+                  GroupRebalanced, PartitionAssigned, PartitionAcquired, PartitionRevoked,
+                  OffsetsCommitted, OffsetsExpired, TxnEnding, TxnEnded, TxnChanged, LsoChanged,
+                  RunPhase, ShareLoaded, ShareAccepted, ShareReleased, ShareArchived, ShareReset>();
 }
 
 }  // namespace

@@ -64,6 +64,10 @@ private:
     bool reread(Moments life, Place until);
     void add_handover(const Moment& poll, trace::Name successor, Moments meanwhile);
     void add_rewind(const Moment& earlier, const Moment& again);
+    bool is_shared(const Moment& record) const;
+    void add_lock_end(const Moment& end, trace::ShareCause why, Place from);
+    void add_redelivery(const Moment& earlier, const Moment& again);
+    bool skipped_by_share_group(Moments life, const Moment& write);
     void add_reset(const Moment& reset);
     bool skipped(Moments life);
     const Moment* removal_of(Moments life, const Moment& write) const;

@@ -243,6 +243,10 @@ std::optional<std::string> value_at(const Evidence& run, const cause::ScenarioSe
                                     const Moment& moment, Scope scope, std::string_view key) {
     if (scope < Scope::topic) {
         const scenario::Client* client = run.client(moment.client);
+        if (scope == Scope::group && client == nullptr)
+            for (const scenario::Client& member : run.scenario.clients)
+                if (member.consumer && member.consumer->group() == run.text(moment.group))
+                    client = &member;
         return client == nullptr || client->is_real() ? std::nullopt
                                                       : settings.get(scope, client->family, key);
     }

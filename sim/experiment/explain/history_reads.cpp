@@ -78,6 +78,7 @@ void Historian::add_handover(const Moment& poll, trace::Name successor, Moments 
 /// Why the poll `again` returned the same offset as the poll `earlier`.
 void Historian::add_rewind(const Moment& earlier, const Moment& again) {
     history_.symptoms |= cause::symptom::reread;
+    if (is_shared(again)) return add_redelivery(earlier, again);
     const auto is_here = [&](const Moment& one) {
         return one.partition == again.partition && is_reader(one);
     };
@@ -182,6 +183,7 @@ void Historian::add_removal(const Moment& removal, const Moment& write) {
 bool Historian::skipped(Moments life) {
     const Moment* write = last_where(life, &Moment::is_write);
     if (write == nullptr) return false;
+    if (is_shared(*write)) return skipped_by_share_group(life, *write);
     const auto by_reader = [&](const Moment& one) { return is_reader(one); };
     const auto passes = [&](const Moment& one) {
         if (one.partition != write->partition || !is_reader(one)) return false;
@@ -269,6 +271,10 @@ bool Historian::reordered() {
         return true;
     }
     if (early_done == nullptr || late_done == nullptr) return true;
+    if (is_shared(*early_done)) {
+        add(early_done, "shared-partition");
+        if (early_done->client != late_done->client) return true;
+    }
     const auto taken_for = [](Moments life, const Moment& done) {
         return last<trace::RecordTaken>(between(life, 0, done.place), [&](const Moment& one) {
             return one.client == done.client;

@@ -32,6 +32,32 @@ inline constexpr bool only_delays = true;
 
 // clang-format off
 inline constexpr auto mechanisms = std::to_array<Mechanism>({
+    // Share groups
+    {"lock-expired", {}, {Scope::group, "share.record.lock.duration.ms"},
+     {"{who}'s lock expired before it acknowledged the record ({setting})",
+      "{who} 还没有确认消息，锁就过期了（{setting}）"}},
+    {"session-closed", {}, {},
+     {"{who}'s share session ended before it acknowledged the record",
+      "{who} 还没有确认消息，共享会话就结束了"}},
+    {"locks-lost", {}, {},
+     {"{node} loaded {partition} without its locks, which are never stored",
+      "{node} 加载 {partition} 时没有原来的锁，锁从不持久化"}},
+    {"delivery-limit", {}, {},
+     {"{node} archived the record at the limit of {deliveries} deliveries",
+      "消息投递 {deliveries} 次后达到上限，被 {node} 归档"}},
+    {"share-started", {}, {Scope::group, "share.auto.offset.reset"},
+     {"The share group started at offset {start_offset}, after the record ({setting})",
+      "共享组从 offset {start_offset} 开始，越过了这条消息（{setting}）"}},
+    {"share-reset", {}, {},
+     {"The share group's stored progress in {partition} was replaced",
+      "共享组在 {partition} 已保存的进度被覆盖"}},
+    {"accepted-early", {}, {},
+     {"{who} accepted the record without having processed it",
+      "{who} 没有处理这条消息就确认了它"}},
+    {"shared-partition", {}, {},
+     {"A share group delivers a record while earlier ones are still unfinished",
+      "较早的消息尚未完成时，共享组就会投递后面的消息"}},
+
     // Replication
     {"acknowledged-early", {}, {Scope::producer, "acks"},
      {"{who} got its acknowledgment before the record was replicated ({setting})",

@@ -228,6 +228,10 @@ void tell_removals(const Narrator& tell, const Analysis& found, Explanation& mad
 std::string Narrator::settings_text(const std::vector<cause::Setting>& some,
                                     std::string cause::Setting::* value, bool with_targets) const {
     const auto target_of = [&](const cause::Setting& one) {
+        // The same setting on the consumer would have no effect.
+        if (one.scope == Scope::group)
+            return words.say({"the share group of {client}", "{client} 的共享组"},
+                             {{"client", one.target}});
         if (one.scope >= Scope::broker) return words.say({"the cluster", "集群"});
         return one.scope < Scope::topic
                    ? one.target

@@ -51,6 +51,7 @@ std::optional<ProtocolStep> step_of_message(const trace::Message& message) {
         case core::ApiKey::produce:
             return is_request ? ProtocolStep::produce_in_flight : ProtocolStep::response_in_flight;
         case core::ApiKey::offset_commit:
+        case core::ApiKey::share_acknowledge:
             return is_request ? ProtocolStep::commit_in_flight
                               : ProtocolStep::commit_response_in_flight;
         case core::ApiKey::end_txn:
@@ -62,11 +63,15 @@ std::optional<ProtocolStep> step_of_message(const trace::Message& message) {
         case core::ApiKey::join_group:
         case core::ApiKey::sync_group: return ProtocolStep::rebalance;
         case core::ApiKey::consumer_group_heartbeat:
+        case core::ApiKey::share_group_heartbeat:
             if (!message.quiet) return ProtocolStep::rebalance;
             break;
         case core::ApiKey::fetch:
             if (!is_request && !message.quiet) return ProtocolStep::fetch_in_flight;
             break;
+        case core::ApiKey::share_fetch:  // its request can carry acknowledgments
+            if (message.quiet) break;
+            return is_request ? ProtocolStep::commit_in_flight : ProtocolStep::fetch_in_flight;
         case core::ApiKey::broker_heartbeat:
             if (is_request) return ProtocolStep::heartbeat;
             break;
@@ -85,7 +90,8 @@ std::string StepOccurrence::trigger(const trace::NameTable& names) const {
         fields.add("to", scenario::yaml_scalar(names.text(filter.to)));
         fields.add("api", core::to_string(filter.api));
         fields.add("kind", trace::name_of(filter.direction));
-        if (filter.api == core::ApiKey::fetch ||
+        if (filter.api == core::ApiKey::fetch || filter.api == core::ApiKey::share_fetch ||
+            filter.api == core::ApiKey::share_group_heartbeat ||
             filter.api == core::ApiKey::consumer_group_heartbeat)
             fields.add("quiet", "false");
     } else if (filter.partition != trace::Partition{}) {
@@ -267,6 +273,14 @@ void StepFinder::on(const Event& event, const trace::OffsetsCommitted& fact) {
     const StepOccurrence occurrence = count_on(event, fact.partition);
     const std::set<std::int64_t>& offsets = unprocessed_[{fact.client, fact.partition}];
     if (!offsets.empty() && *offsets.begin() < fact.offset.value)
+        report(occurrence, ProtocolStep::committed_not_processed, event.node, fact.client);
+}
+
+void StepFinder::on(const Event& event, const trace::ShareAccepted& fact) {
+    const StepOccurrence occurrence = count_on(event, fact.partition);
+    const std::set<std::int64_t>& offsets = unprocessed_[{fact.client, fact.partition}];
+    if (offsets.lower_bound(fact.offset.value) !=
+        offsets.lower_bound(fact.offset.value + fact.count))
         report(occurrence, ProtocolStep::committed_not_processed, event.node, fact.client);
 }
 

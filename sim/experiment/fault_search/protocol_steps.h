@@ -188,6 +188,7 @@ private:
     void on(const Event& event, const core::trace::RecordProcessed& fact);
     void on(const Event& event, const core::trace::RecordRecognised& fact);
     void on(const Event& event, const core::trace::OffsetsCommitted& fact);
+    void on(const Event& event, const core::trace::ShareAccepted& fact);
     void on(const Event& event, const core::trace::IsrShrunk& fact);
     void on(const Event& event, const core::trace::IsrExpanded& fact);
     void on(const Event& event, const core::trace::LeaderElected& fact);

@@ -4,6 +4,7 @@
 #include "sim/experiment/generate/flow_entries.h"
 #include "sim/experiment/generate/ordinary_placement.h"
 #include "sim/experiment/generate/ordinary_quorum.h"
+#include "sim/experiment/generate/ordinary_share_groups.h"
 #include "sim/experiment/generate/ordinary_transactions.h"
 
 #include <fmt/format.h>
@@ -25,10 +26,11 @@ public:
           placement_(seed, cast_) {}
 
     std::string text() {
-        const std::string cluster = write_cluster();
-        const std::string clients = write_clients();
+        std::string cluster = write_cluster();
+        std::string clients = write_clients();
         std::string faults =
             placement_.write_faults(quorum_.write_faults(ordinary_faults(cast_, dice_)));
+        add_share_group(seed_, cast_, cluster, clients, faults);
         // Rare, because the run then lasts more than half an hour of virtual time. A reset to a
         // time cannot be combined with it.
         if (dice_.between(1, 400) == 1 && !faults.contains("reset-offsets"))

@@ -61,6 +61,37 @@ std::vector<Remedy> versions_and_names() {
     };
 }
 
+std::vector<Remedy> for_share_groups() {
+    constexpr Edit explicitly{set, consumer, "share.acknowledgement.mode", "explicit"};
+    return {
+        {"renew-locks",
+         any,
+         "lock-expired",
+         {explicitly, {set, application, "process.renew", "5s"}}},
+        {"longer-locks",
+         any,
+         "lock-expired",
+         {{at_least, group, "share.record.lock.duration.ms", "60000"}}},
+        {"lock-one-record",
+         any,
+         "lock-expired",
+         {{set, consumer, "share.acquire.mode", "record_limit"},
+          {at_most, consumer, "max.poll.records", "1"}}},
+        {"share-earliest",
+         skipped,
+         "share-started",
+         {{set, group, "share.auto.offset.reset", "earliest"}}},
+        {"share-read-committed",
+         undecided,
+         "",
+         {{set, group, "share.isolation.level", "read_committed"}}},
+        {"finish-before-poll",
+         any,
+         "accepted-early",
+         {{replace, application, R"(process."hands.over")", "false"}}},
+    };
+}
+
 std::vector<Remedy> limits() {
     return {
         {"smaller-polls", any, "long-poll", {{at_most, consumer, "max.poll.records", "20"}}},
@@ -431,8 +462,8 @@ std::span<const Remedy> remedies() {
     static const std::vector<Remedy> all = [] {
         using namespace remedy_rows;
         std::vector<Remedy> rows;
-        for (const auto part : {versions_and_names, durability, limits, producing, consuming,
-                                processing, waiting, failover, tradeoffs})
+        for (const auto part : {versions_and_names, durability, for_share_groups, limits, producing,
+                                consuming, processing, waiting, failover, tradeoffs})
             for (Remedy& row : part()) rows.push_back(std::move(row));
         return rows;
     }();

@@ -1,9 +1,11 @@
 #include "sim/experiment/rerun/setting.h"
+#include "core/config/share_config.h"
 #include "sim/experiment/rerun/contains.h"
 #include "sim/experiment/rerun/settings_in_force.h"
 #include "sim/scenario/profiles.h"
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/set_path.h"
+#include "sim/scenario/share_groups.h"
 #include "sim/scenario/transactions.h"
 #include "sim/scenario/writer.h"
 
@@ -56,6 +58,9 @@ bool is_part_of_the_setup(std::string_view key) {
 }  // namespace
 
 std::string default_value(Scope scope, std::string_view key) {
+    if (scope == Scope::group)
+        for (const core::ConfigKey& known : core::share_group_keys(core::release_lines.back()))
+            if (known.name == key) return std::string(known.default_text);
     return in_force(role_of(scope), {}, key);
 }
 
@@ -72,12 +77,24 @@ ScenarioSettings::ScenarioSettings(const scenario::Scenario& scenario)
             clients_.push_back(&client);
 }
 
+const scenario::ConsumerSpec* ScenarioSettings::share_consumer(std::string_view family) const {
+    for (const scenario::Client* client : clients_)
+        if (client->family == family && client->consumer && client->consumer->is_share)
+            return &*client->consumer;
+    return nullptr;
+}
+
 std::string ScenarioSettings::path_of(Scope scope, std::string_view target,
                                       std::string_view key) const {
     const std::string name = path_part(target), part = path_part(key);
     switch (scope) {
         case Scope::producer: return fmt::format("clients.{}.producer.{}", name, part);
-        case Scope::consumer: return fmt::format("clients.{}.consumer.{}", name, part);
+        case Scope::consumer:
+            return fmt::format("clients.{}.{}consumer.{}", name,
+                               share_consumer(target) != nullptr ? "share-" : "", part);
+        case Scope::group:
+            return fmt::format("cluster.groups.{}.{}", path_part(share_consumer(target)->group()),
+                               part);
         case Scope::application: return fmt::format("clients.{}.{}", name, key);
         case Scope::topic: return fmt::format("cluster.topics.{}.config.{}", name, part);
         case Scope::layout: return fmt::format("cluster.topics.{}.{}", name, part);
@@ -118,6 +135,19 @@ const scenario::Settings* ScenarioSettings::own_settings(Scope scope,
 
 std::optional<std::string> ScenarioSettings::get(Scope scope, std::string_view target,
                                                  std::string_view key) const {
+    const scenario::ConsumerSpec* share = share_consumer(target);
+    if (scope == Scope::group) {
+        if (share == nullptr) return std::nullopt;
+        if (const auto own = share->group_config.find(key); own != share->group_config.end())
+            return own->second;
+        const auto shared = scenario_.cluster.config.find(fmt::format("group.{}", key));
+        return shared != scenario_.cluster.config.end() ? shared->second
+                                                        : default_value(scope, key);
+    }
+    if (scope == Scope::consumer &&
+        (share != nullptr ? contains(scenario::not_for_share_consumers, key)
+                          : core::is_share_setting(key)))
+        return std::nullopt;
     if (scope == Scope::producer || scope == Scope::consumer) {
         const scenario::Settings* own = own_settings(scope, target);
         if (own == nullptr) return std::nullopt;

@@ -12,8 +12,18 @@
 namespace brokerscope::sim::cause {
 
 /// Where a key is set. The keys of `application`, `layout` and `cluster` are paths of the scenario
-/// format, below a client, a topic and `cluster`. The others are Kafka's settings.
-enum class Scope : std::uint8_t { producer, consumer, application, topic, layout, broker, cluster };
+/// format, below a client, a topic and `cluster`. The others are Kafka's settings. `group` is a
+/// client's share group.
+enum class Scope : std::uint8_t {
+    producer,
+    consumer,
+    group,
+    application,
+    topic,
+    layout,
+    broker,
+    cluster
+};
 
 /// One value to change.
 struct Setting {
@@ -56,6 +66,7 @@ public:
 
 private:
     std::string path_of(Scope scope, std::string_view target, std::string_view key) const;
+    const scenario::ConsumerSpec* share_consumer(std::string_view family) const;
     const scenario::Node* node_at(const std::string& path) const;
     const scenario::Settings* own_settings(Scope scope, std::string_view client) const;
 

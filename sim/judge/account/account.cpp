@@ -14,6 +14,8 @@ RecordClass class_of(RecordEnd end) {
         case RecordEnd::forgotten: return RecordClass::dropped;
         case RecordEnd::lost: return RecordClass::lost;
         case RecordEnd::skipped:
+        case RecordEnd::rejected:
+        case RecordEnd::archived:
         case RecordEnd::dead_lettered: return RecordClass::skipped;
         case RecordEnd::compacted:
         case RecordEnd::expired:

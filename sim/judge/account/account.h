@@ -39,6 +39,8 @@ enum class RecordEnd : std::uint8_t {
     lost,
     skipped,
     dead_lettered,
+    rejected,  ///< by a share consumer
+    archived,  ///< at the delivery limit of a share group
     compacted,
     expired,  ///< by retention or DeleteRecords
     topic_deleted,
@@ -71,6 +73,8 @@ struct AccountEntry {
     CountedRecords stale_keys = {};  ///< their last effect came after that of a newer record
     CountedRecords stale_end = {};   ///< 1 if that is true of the very last effect
     CountedRecords split_keys = {};  ///< without a reader: they are in several partitions
+
+    CountedRecords redelivered = {};  ///< by a share group, whatever their end
 
     const CountedRecords& operator[](RecordEnd end) const {
         return ends[static_cast<std::size_t>(end)];

@@ -132,6 +132,8 @@ private:
                 for (const ReaderEnds* worker : assigned)
                     worst = std::max(worst, worker->of(record));
                 count(entry, worst, record);
+                if (assigned.front()->was_redelivered(record))
+                    count_record(entry.redelivered, evidence_, record);
             });
         }
         if (is_real || !examines_order(entry)) return;

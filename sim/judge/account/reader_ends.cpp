@@ -52,8 +52,27 @@ void ReaderEnds::note_violations(const CheckResults& checks) {
                        });
 }
 
+const ShareDeliveries* ReaderEnds::deliveries_of(RecordSlot record) const {
+    if (!scope_.rule.is_share || scope_.state == nullptr) return nullptr;
+    const Copies& copies = evidence_.occurrences(record);
+    return copies.count == 0
+               ? nullptr
+               : evidence_.history.share_deliveries(scope_.state->name, copies.first_partition);
+}
+
+bool ReaderEnds::was_redelivered(RecordSlot record) const {
+    const ShareDeliveries* share = deliveries_of(record);
+    return share != nullptr && share->redelivered.contains(evidence_.occurrences(record).first);
+}
+
 RecordEnd ReaderEnds::of(RecordSlot record) const {
     const RecordSlot origin = evidence_.history.origin(record);
+    const bool may_be_archived = is_real_ || (skipped_.has(origin) && !dead_lettered_.has(origin));
+    if (const ShareDeliveries* share = may_be_archived ? deliveries_of(record) : nullptr) {
+        const core::Offset offset = evidence_.occurrences(record).first;
+        if (share->rejected.contains(offset)) return RecordEnd::rejected;
+        if (share->is_archived_at_limit(offset)) return RecordEnd::archived;
+    }
     if (done_.has(origin)) {
         if (is_real_) return RecordEnd::fetched;
         return repeated_.has(origin) ? RecordEnd::repeated : RecordEnd::once;

@@ -15,8 +15,11 @@ public:
     /// Pre: the record got into a batch.
     RecordEnd of(RecordSlot record) const;
     const Scope& scope() const { return scope_; }
+    bool was_redelivered(RecordSlot record) const;
 
 private:
+    /// Null unless a share group has read the partition of this record.
+    const ShareDeliveries* deliveries_of(RecordSlot record) const;
     void note_polls();
     void note_violations(const CheckResults& checks);
     RecordEnd unread(RecordSlot record) const;

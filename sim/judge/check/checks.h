@@ -123,6 +123,7 @@ struct ScopeRule {
     /// If the members of a group do different work: a rule for each kind, which replace this one in
     /// the checks of side effects.
     std::vector<ScopeRule> parts = {};
+    bool is_share = false;
 };
 
 /// A stretch of offsets at which two replicas differ below both high watermarks, at the end.

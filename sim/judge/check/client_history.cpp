@@ -410,7 +410,8 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordPolled& fac
                                .index = fact.index,
                                .content = fact.content,
                                .event = event.id});
-    progress.reader.poll(member(event.node), fact.offset + fact.count);
+    if (!progress.share.start.is_known())
+        progress.reader.poll(member(event.node), fact.offset + fact.count);
     if (progress.reader.owner == event.node && !only_polls_.contains(event.node))
         progress.open.insert(fact.offset, fact.count);
     counts_.polled += fact.count;

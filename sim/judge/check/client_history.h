@@ -14,6 +14,7 @@
 #include "sim/events/offset_set.h"
 #include "sim/events/reader_progress.h"
 #include "sim/judge/check/effect_log.h"
+#include "sim/judge/check/share_deliveries.h"
 #include "sim/judge/check/transaction_history.h"
 
 #include <cstdint>
@@ -163,6 +164,7 @@ struct ScopeState {
         std::map<core::Offset, core::Offset> ahead;
         /// Failed, and skipped by the application.
         std::set<core::Offset> given_up = {};
+        ShareDeliveries share = {};
         /// Was its position ever at or before this offset, and later set past it? In between, the
         /// scope may have had no position, as when its committed offset has expired.
         bool passed_over(core::Offset offset) const {
@@ -223,6 +225,8 @@ public:
     /// `node` will probably send `count` more records. Reserving room for them halves the memory.
     void expect_records(trace::Name node, std::int64_t count) { expected_records_[node] += count; }
 
+    /// Null unless `group` is a share group that has read the partition.
+    const ShareDeliveries* share_deliveries(trace::Name group, PartitionIndex partition) const;
     /// Does its process run, by the last event?
     bool is_running(trace::Name node) const { return running_.contains(node); }
 
@@ -352,6 +356,13 @@ private:
     void on(const trace::Event&, const trace::CommitSent&);
     void on(const trace::Event&, const trace::CoordinatorStarted&);
     void on(const trace::Event&, const trace::OffsetsCommitted&);
+    void on(const trace::Event& event, const trace::ShareLoaded& fact);
+    void on(const trace::Event& event, const trace::ShareAdvanced& fact);
+    void on(const trace::Event& event, const trace::ShareAcquired& fact);
+    void on(const trace::Event& event, const trace::ShareAccepted& fact);
+    void on(const trace::Event& event, const trace::ShareArchived& fact);
+    void on(const trace::Event& event, const trace::ShareReset& fact);
+    ScopeState::PartitionProgress& progress_of_group(trace::Name group, trace::Partition name);
     void on(const trace::Event&, const trace::RecordDerived&);
     void on(const trace::Event&, const trace::CallMade&);
     void on(const trace::Event&, const trace::CallAnswered&);

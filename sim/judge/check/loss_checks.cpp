@@ -113,7 +113,10 @@ public:
         }
         const auto* progress = progress_of(scope_, partition);
         partition_ = partition;
-        polls_ = progress == nullptr ? Crossings() : Crossings(progress->polled);
+        // A share group can poll later records long before it gives up an earlier one.
+        polls_ = progress == nullptr || progress->share.start.is_known()
+                     ? Crossings()
+                     : Crossings(progress->polled);
         commits_ = progress == nullptr ? Crossings() : Crossings(progress->commits);
         position_ = progress == nullptr ? core::Offset{0} : progress->reader.position;
         settled_ =
@@ -126,7 +129,8 @@ public:
                 deleted.emplace(entry.offset, entry.record);
         });
         evidence_.for_each_entry(partition, [&](const LogEntry& entry) {
-            if (entry.offset >= position_) return add_unseen(entry);
+            if (entry.offset >= position_ && !is_shared_out(progress, entry.offset))
+                return add_unseen(entry);
             // The consumer may have read from a former leader, which had compacted its log.
             const bool was_compacted =
                 evidence_.is_superseded(partition, entry.offset) && !was_polled(entry.offset);
@@ -194,6 +198,12 @@ private:
                 scope_.polled.reached_last_reader(partition_, entry.offset, progress.resets))
                 judge_passed(entry, Witness::Removed::no);
         });
+    }
+
+    /// A share group also gets to records after its start offset.
+    bool is_shared_out(const ScopeState::PartitionProgress* progress, core::Offset offset) const {
+        return progress != nullptr && progress->share.start.is_known() &&
+               (was_polled(offset) || progress->share.is_finished(offset));
     }
 
     bool was_polled(core::Offset offset) const {
@@ -304,7 +314,9 @@ private:
         }
         if (!scope_.rule.processes || !is_ours(Check::lost_effect)) return;
         const auto* progress = progress_of(scope_, partition_);
-        const bool is_given_up = progress != nullptr && progress->given_up.contains(entry.offset);
+        const bool is_given_up =
+            progress != nullptr && (progress->given_up.contains(entry.offset) ||
+                                    progress->share.is_finished(entry.offset));
         // No consumer can come back to a deleted record that a reset has moved it past.
         if (entry.offset >= settled_ && !was_skipped && !is_given_up &&
             removed != Witness::Removed::by_retention)

@@ -184,7 +184,8 @@ void judge_reads(const Evidence& evidence, const std::vector<Scope>& scopes,
         if (scope.state == nullptr) continue;
         judge_commits(evidence, scope, results);
         for (const auto& [partition, progress] : scope.state->partitions)
-            judge_session(evidence, scope, partition, progress, results);
+            if (!progress.share.start.is_known())
+                judge_session(evidence, scope, partition, progress, results);
     }
     for (const Divergence& divergence : divergences) {
         const std::string name = std::string(evidence.names.text(divergence.partition.topic)) +

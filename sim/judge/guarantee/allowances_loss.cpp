@@ -1,5 +1,6 @@
 // When a record may be lost, skipped or left unread. See allowances.h.
 
+#include "core/protocol/coordinator_partition.h"
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises_to_programs.h"
@@ -91,6 +92,20 @@ std::set<PartitionIndex> partitions_of(const RunRecord& run, trace::Name produce
     return partitions;
 }
 
+/// If only one of the two coordinators loses a share group's state, Kafka does not recreate it.
+Allowance share_state_lost(const RunRecord& run, const GroupTerms& group) {
+    const auto count =
+        number_or(run.scenario.cluster.config, "share.coordinator.state.topic.num.partitions", 50);
+    for (std::int32_t i = 0; i <= count; ++i) {
+        const trace::Partition partition =
+            i < count ? trace::Partition{run.name_of(core::share_state_topic), i}
+                      : run.offsets_partition(group);
+        if (run.rewritten(partition, std::nullopt, end_of_run))
+            return {because::share_state_lost, group.name};
+    }
+    return {};
+}
+
 }  // namespace
 
 Allowance Allowances::lost_acked(const Case& one) const {
@@ -175,6 +190,13 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
     if (one.witness.removed == Witness::Removed::by_compaction)
         return {because::tombstones_expire, std::string(run_.topic_of(one.partition))};
     const std::optional<core::Offset> offset = one.offset();
+    if (const ShareDeliveries* share =
+            run_.history.share_deliveries(run_.name_of(group.name), one.partition)) {
+        if (offset ? share->is_archived_at_limit(*offset) : !share->last_attempts.empty())
+            return {because::delivery_limit_reached, group.name};
+        if (offset.value_or(core::Offset{0}) < share->reset_to)
+            return {because::offsets_reset_forward, group.name};
+    }
     if (group.polls_in_order == because::real_client_seeks)
         return {why_skipped(run_, group, one.partition, offset), group.name};
     if (!group.starts_at_earliest.empty() &&
@@ -246,7 +268,7 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
         if (!unmet.empty()) return {unmet, group.name};
     std::vector<trace::Partition> needed{partition};
     if (group.is_group) needed.push_back(run_.offsets_partition(group));
-    if (group.has_dead_letters) needed.clear();  // it may need any broker
+    if (group.has_dead_letters || group.is_share) needed.clear();  // it may need any broker
     if (Allowance unfinished = run_.unfinished(clients, needed)) return unfinished;
     if (one.producer != nullptr &&
         run_.incidents.busy_at_end.contains(run_.name_of(one.producer->name)))
@@ -259,6 +281,7 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
                 run_.incidents.busy_at_end.contains(run_.name_of(client.id)))
                 return {because::still_busy_at_end, client.id};
     if (Allowance damage = run_.corrupted(partition, trace::no_event)) return damage;
+    if (group.is_share) return share_state_lost(run_, group);
     return group.is_group ? run_.corrupted(run_.offsets_partition(group), trace::no_event)
                           : Allowance{};
 }

@@ -327,6 +327,7 @@ Allowance Allowances::never_ordered(Check check, const Case& one) const {
 /// A side effect that came after that of a later record: order-key and order-global.
 Allowance Allowances::processed_late(Check check, const GroupTerms& group, const Case& one) const {
     if (!group.processes) return {};
+    if (group.is_share) return {because::share_has_no_order, group.name};
     const Witness& witness = one.witness;
     if (one.is_hypothetical) {
         if (Allowance late = written_late(one)) return late;

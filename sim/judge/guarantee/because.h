@@ -256,4 +256,21 @@ inline constexpr std::string_view aborted_by_hand = "a tool wrote a transaction 
 inline constexpr std::string_view state_log_not_durable =
     "__transaction_state needs only one replica to be in sync";
 
+// Share groups.
+inline constexpr std::string_view share_state_lost =
+    "an internal topic lost part of the share group's state";
+inline constexpr std::string_view share_redelivers =
+    "a share group delivers a record again until its acknowledgment is stored";
+inline constexpr std::string_view share_has_no_order =
+    "a share group does not keep records in order";
+inline constexpr std::string_view share_accepts_unfinished =
+    "the next poll accepts records that are still being processed";
+inline constexpr std::string_view rejects_failed_records =
+    "the application rejects records that fail";
+inline constexpr std::string_view share_starts_late = "share.auto.offset.reset is not earliest";
+inline constexpr std::string_view share_reads_uncommitted =
+    "share.isolation.level is read_uncommitted";
+inline constexpr std::string_view delivery_limit_reached =
+    "a share group archives a record that reaches the delivery limit";
+
 }  // namespace brokerscope::sim::because

@@ -230,6 +230,22 @@ void weigh_division_of_work(GroupTerms& terms) {
     }
 }
 
+/// Comes first, so that its reasons replace those for consumer groups.
+void weigh_share_consumer(const scenario::Scenario& scenario, const scenario::Client& client,
+                          const scenario::Process& process, GroupTerms& terms) {
+    terms.is_share = true;
+    terms.commits_first = because::share_redelivers;
+    terms.keeps_key_order = terms.keeps_total_order = because::share_has_no_order;
+    unless(terms.commits_done, !process.hands_over, because::share_accepts_unfinished);
+    unless(terms.retries_failures, process.on_error != scenario::OnError::reject,
+           because::rejects_failed_records);
+    unless(terms.starts_at_earliest, resets_to_earliest(client), because::share_starts_late);
+    unless(terms.reads_committed, scenario::reads_committed(client),
+           because::share_reads_uncommitted);
+    unless(terms.has_coordinators, scenario::can_coordinate_share_groups(scenario.cluster),
+           because::internal_topic_unwritable);
+}
+
 void weigh_reading(const scenario::Client& client, const scenario::ConsumerSpec& consumer,
                    GroupTerms& terms) {
     terms.topics.insert(consumer.subscribe.begin(), consumer.subscribe.end());
@@ -314,6 +330,8 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
         const std::string group = member->consumer->group();
         terms.is_group = !group.empty();
         terms.name = terms.is_group ? group : member->id;
+        if (member->consumer->is_share)
+            weigh_share_consumer(scenario, *member, member->consumer->process, terms);
         weigh_reading(*member, *member->consumer, terms);
         unless(terms.has_coordinators,
                !terms.is_group || scenario::can_coordinate_groups(scenario.cluster),
@@ -333,6 +351,7 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
         terms.effects.insert(member->consumer->process.effect);
         weigh_processing(member->consumer->process, terms);
         weigh_loop(scenario, *member, member->consumer->process, terms);
+        if (terms.is_share) continue;
         weigh_commits(*member, *member->consumer, terms);
         const bool is_automatic =
             member->consumer->process.commit.when == scenario::Commit::When::automatic;

@@ -42,6 +42,8 @@ enum class IncidentKind : std::uint8_t {
     sequences_reused,
     late_request,
     open_transaction,
+    delivery_limit,
+    share_state_lost,
     unfinished,
 };
 

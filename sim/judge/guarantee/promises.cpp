@@ -18,6 +18,9 @@ bool has_endless_fault(const std::vector<scenario::Fault>& faults) {
 }
 
 bool resets_to_earliest(const scenario::Client& client) {
+    if (client.consumer && client.consumer->is_share)
+        return setting_or(client.consumer->group_config, "share.auto.offset.reset", "") ==
+               "earliest";
     if (client.consumer && client.consumer->seek)
         return client.consumer->seek->to == scenario::Seek::To::beginning;
     return !client.consumer ||

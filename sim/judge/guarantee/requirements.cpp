@@ -261,6 +261,10 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
      group<&G::stores_nothing, processes>},
 
     // The order of side effects.
+    {effect_order, Of::group, "The group is not a share group.",
+     [](Path path) {
+         return unmet_if(path.group->is_share, because::share_has_no_order, path.group->name);
+     }},
     {effect_order, Of::source, in_order, producer<&P::in_order>},
     {effect_order, Of::source, no_resend, producer<&P::resends_in_order>},
     {effect_order, Of::source, "The records are not the output of a processor.", is_no_processor},

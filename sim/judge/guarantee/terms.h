@@ -77,6 +77,7 @@ struct GroupTerms {
     Obstacle reads_committed;
     bool emits = false;
     Obstacle loops_once;  ///< its output and its offsets are committed together
+    bool is_share = false;
 };
 
 class Terms {

@@ -39,6 +39,7 @@ void Invariants::on_event(const trace::Event& event) {
     while (damage_noted_ < damaged.size()) note_damage(damaged[damage_noted_++]);
     has_transactions_ |= std::holds_alternative<trace::TxnChanged>(event.payload);
     if (has_transactions_) check_transactions(event);
+    if (const auto violation = share_locks_.on_event(event)) report(event, *violation);
     check_quorum(event);
     if (blocked_flushes_.on_event(event)) return;
     if (!deleted_logs_.on_event(event))

@@ -23,6 +23,7 @@
 #include "sim/judge/invariant/group_owners.h"
 #include "sim/judge/invariant/quorum_history.h"
 #include "sim/judge/invariant/response_order.h"
+#include "sim/judge/invariant/share_locks.h"
 #include "sim/judge/invariant/traced_log.h"
 #include "sim/judge/invariant/transaction_decisions.h"
 
@@ -57,10 +58,13 @@ enum class Invariant : std::uint8_t {
     vote,   ///< the controller quorum has at most one leader in an epoch
     commit,  ///< a new leader of the controller quorum has all committed metadata
     meta,    ///< all controllers commit the same metadata at the same offsets
+    lock,    ///< a record has at most one lock in a share group
+    accept,  ///< a share group does not deliver a record again whose accept is stored
 };
-inline constexpr std::array<std::string_view, 16> invariant_names{
-    "I-epoch", "I-truehw", "I-match", "I-log", "I-leader", "I-strong", "I-trunc",  "I-disk",
-    "I-pid",   "I-group",  "Q-conv",  "I-lso", "I-txn",    "I-vote",   "I-commit", "I-meta"};
+inline constexpr std::array<std::string_view, 18> invariant_names{
+    "I-epoch", "I-truehw", "I-match",  "I-log",   "I-leader", "I-strong",
+    "I-trunc", "I-disk",   "I-pid",    "I-group", "Q-conv",   "I-lso",
+    "I-txn",   "I-vote",   "I-commit", "I-meta",  "I-lock",   "I-accept"};
 
 struct Break {
     Invariant invariant;
@@ -300,6 +304,7 @@ private:
 
     // transaction_invariants.cpp
     void check_transactions(const trace::Event& event);
+    void report(const trace::Event& event, ShareLocks::Violation violation);
     void check_stable_offset(const trace::Event& event, trace::Partition partition,
                              PartitionModel& model);
 
@@ -376,6 +381,7 @@ private:
     QuorumHistory quorum_;
     std::optional<Hit> voter_data_lost_;  ///< the first wipe or corruption of a voter's disk
     bool has_transactions_ = false;
+    ShareLocks share_locks_;
     std::map<trace::Partition, PartitionModel> models_;
     DeletedLogs deleted_logs_;
     std::map<trace::Name, bool> registered_;  ///< under its present incarnation

@@ -7,6 +7,7 @@
 #include "sim/judge/verdict/guarantee_rows.h"
 #include "sim/judge/verdict/real_clients.h"
 #include "sim/scenario/metric_names.h"
+#include "sim/scenario/share_groups.h"
 #include "sim/scenario/variant_title.h"
 
 #include <fmt/format.h>
@@ -87,8 +88,11 @@ void add_compared(const scenario::Scenario& scenario, const RunFacts& facts, Rep
 void add_invariants(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
     for (std::size_t i = 0; i < invariant_names.size(); ++i) {
         const auto invariant = static_cast<Invariant>(i);
-        if (invariant >= Invariant::vote) {
-            if (scenario.cluster.controllers.size() < 2) break;
+        if (invariant >= Invariant::lock) {
+            if (!scenario::has_share_consumers(scenario) && !facts.invariants.broken(invariant))
+                continue;
+        } else if (invariant >= Invariant::vote) {
+            if (scenario.cluster.controllers.size() < 2) continue;
         } else if (invariant >= Invariant::lso && !shows_transactions(scenario, facts)) {
             continue;
         }

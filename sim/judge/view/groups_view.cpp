@@ -129,11 +129,24 @@ struct GroupsFold {
             return is_over;
         });
         for (GroupView& known : view.groups_)
-            for (GroupPartitionView& shared : known.partitions)
+            for (GroupPartitionView& shared : known.partitions) {
                 if (shared.held_by == event.node) shared.held_by = {};
+                shared.share.apply(event);
+            }
     }
     template <class Fact>
-    void operator()(const Fact&) {}
+    void operator()(const Fact& fact) {
+        if constexpr (Fact::kind_name.starts_with("share.")) {
+            GroupPartitionView& known = partition(group(fact.group), fact.partition);
+            known.share.apply(event);
+            if (known.share.start.is_known()) known.committed = known.share.start.offset;
+        } else if constexpr (std::is_same_v<Fact, trace::TopicDeleted>) {
+            for (GroupView& known : view.groups_)
+                std::erase_if(known.partitions, [&](const GroupPartitionView& one) {
+                    return one.partition.topic == fact.topic && one.share.start.is_known();
+                });
+        }
+    }
 };
 
 void GroupsView::apply(const trace::Event& event) {

@@ -2,6 +2,7 @@
 // Consumer groups, services and databases at one moment, as plain values: part of the ClusterView.
 
 #include "core/trace/events.h"
+#include "sim/judge/view/share_view.h"
 
 #include <optional>
 #include <span>
@@ -29,6 +30,7 @@ struct GroupPartitionView {
     trace::Name held_by;                    ///< the client that believes so; empty: nobody
     std::optional<core::Offset> committed;  ///< nothing: no commit yet, which is not 0
     core::Instant committed_at;
+    SharePartitionView share = {};  ///< its start offset is also in `committed`
     friend bool operator==(const GroupPartitionView&, const GroupPartitionView&) = default;
 };
 

@@ -82,9 +82,25 @@ public:
             if (cargo.partition == fact.partition) cargo.error = fact.error;
     }
 
+    void operator()(const trace::ShareAcquired& fact) {
+        const ReplicaView* leader = view_.replica(fact.partition, event_.node);
+        if (leader == nullptr) return;
+        Cargo cargo{.partition = fact.partition, .offset = fact.offset};
+        for (std::size_t i = leader->log.lower_bound(fact.offset);
+             i < leader->log.size() && leader->log[i].base < fact.offset + fact.count; ++i)
+            if (const LogBatch& next = leader->log[i]; !next.control)
+                load(cargo, next, std::max(fact.offset, next.base));
+        cargo.count = std::min<std::int64_t>(cargo.count, fact.count);
+        cargo.records.resize(std::min(cargo.records.size(), static_cast<std::size_t>(cargo.count)));
+        if (!cargo.records.empty())
+            writer_.acquired_[{event_.node, fact.client}].push_back(std::move(cargo));
+    }
     void operator()(const trace::MessageSent& fact) {
         const bool is_request = fact.kind == trace::Kind::request;
         if (fact.api == core::ApiKey::fetch && !is_request && !fact.quiet) send_records(fact);
+        if (fact.api == core::ApiKey::share_fetch && !is_request)
+            if (auto cargo = writer_.acquired_.extract({fact.from, fact.to}))
+                history_.cargo[fact.message] = std::move(cargo.mapped());
         if (fact.api != core::ApiKey::produce) return;
         const auto request =
             writer_.requests_.find({is_request ? fact.from : fact.to,

@@ -56,7 +56,9 @@ public:
         if (record == nullptr) return;
         Consumer& own = consumer();
         if (fact.failed) {
-            if (own.process->on_error == scenario::OnError::skip) release(record);
+            if (own.process->on_error == scenario::OnError::skip ||
+                own.process->on_error >= scenario::OnError::release)
+                release(record);
             return;
         }
         if (own.process->effect.empty() && record->gone == trace::no_event)

@@ -51,6 +51,8 @@ private:
     std::map<Request, std::pair<core::Instant, std::vector<Cargo>>> requests_;
     /// The end of what a consumer has been sent, which it may not have polled yet.
     std::map<History::ClientPartition, core::Offset> fetched_;
+    /// By leader and share consumer: what the next ShareFetch response carries.
+    std::map<std::pair<trace::Name, trace::Name>, std::vector<Cargo>> acquired_;
     std::multimap<trace::ContentHash, trace::Partition> sent_to_;
     std::map<trace::Name, Consumer> consumers_;
 };

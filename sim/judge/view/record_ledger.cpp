@@ -167,6 +167,29 @@ public:
 
     void operator()(const trace::NodeCrashed&) { abandon(); }
     void operator()(const trace::NodeStopped&) { abandon(); }
+    void operator()(const trace::ShareReleased& fact) { give_back(fact); }
+    void operator()(const trace::ShareAccepted& fact) { finish_shared(fact); }
+    void operator()(const trace::ShareArchived& fact) {
+        give_back(fact);
+        finish_shared(fact);
+    }
+    /// A member keeps working on a record whose lock it has lost, but not on one that it gave back.
+    void give_back(const auto& fact) {
+        if (fact.why != trace::ShareCause::released && fact.why != trace::ShareCause::rejected)
+            return;
+        for (std::int64_t i = 0; i < fact.count; ++i)
+            ledger_.abandoned_.insert(
+                ledger_.held_.extract({fact.client, fact.partition, fact.offset + i}));
+    }
+    void finish_shared(const auto& fact) {
+        find_skipped(
+            [&](const RecordLedger::Reader& reader, trace::Partition partition) {
+                return partition == fact.partition && reader.name == view_.names().text(fact.group)
+                           ? std::optional(fact.offset + fact.count)
+                           : std::nullopt;
+            },
+            fact.offset);
+    }
     void operator()(const trace::OffsetsCommitted& fact) {
         find_skipped([&](const RecordLedger::Reader& reader, trace::Partition partition) {
             return partition == fact.partition && reader.name == view_.names().text(fact.group)
@@ -368,17 +391,20 @@ private:
     /// An abandoned record is skipped once its group has committed past it, unless another member
     /// has it in hand.
     template <class Committed>
-    void find_skipped(const Committed& committed) {
+    void find_skipped(const Committed& committed, core::Offset from = core::Offset{0}) {
+        std::set<std::pair<Place, std::size_t>> found;  // several members can have abandoned one
         std::erase_if(ledger_.abandoned_, [&](const auto& one) {
             const auto& [node, partition, offset] = one.first;
             const RecordLedger::Held& held = one.second;
             const RecordLedger::Reader& reader = ledger_.readers_[held.reader];
             if (has_processed(reader, held.record)) return true;
-            if (committed(reader, partition).value_or(offset) <= offset) return false;
+            if (offset < from || committed(reader, partition).value_or(offset) <= offset)
+                return false;
             const auto is_same = [&](const auto& other) {
                 return other.second.record == held.record && other.second.reader == held.reader;
             };
-            if (std::ranges::none_of(ledger_.held_, is_same))
+            if (std::ranges::none_of(ledger_.held_, is_same) &&
+                found.emplace(held.record, held.reader).second)
                 begin(held.record, {.kind = Kind::skipped,
                                     .record = ledger_.records_[held.record].id,
                                     .partition = partition,

@@ -76,6 +76,17 @@ std::optional<Diagnosis> diagnose_lost_work(const TrialResult& trial, const Spee
                       "results.",
                       "使用 group.id 固定的消费者组，或者把偏移量和结果存在一起。"),
                   Remedy::none);
+    if (trial.fault.step.name == "ShareAcknowledge" && kind == FaultKind::kill_after)
+        return of(
+            say("The program accepted records before it had finished them. With implicit "
+                "acknowledgment, every poll() accepts the records of the previous one.",
+                "程序在处理完消息之前就确认了它们。使用隐式确认时，每次 poll() "
+                "都会确认上一次取到的消息。"),
+            say("Finish the records before the next poll() or commitSync(), or set "
+                "share.acknowledgement.mode=explicit and acknowledge each one after its work.",
+                "在下一次 poll() 或 commitSync() 之前处理完消息，或者设置 "
+                "share.acknowledgement.mode=explicit 并在处理完成后逐条确认。"),
+            Remedy::none);
     if (kind == FaultKind::error_then_kill)
         return of(
             say("A send failed, and the program committed its offset before a retry had succeeded.",

@@ -132,6 +132,8 @@ std::string_view error_of(const Fault& fault) {
     // Partition.appendRecordsToLeader checks min.insync.replicas only for acks=all.
     if (fault.step.name == "Produce" && fault.is_acks_all) return "NOT_ENOUGH_REPLICAS";
     if (fault.step.name == "Produce" || fault.step.name == "Fetch") return "NOT_LEADER_OR_FOLLOWER";
+    if (fault.step.name == "ShareFetch" || fault.step.name == "ShareAcknowledge")
+        return "SHARE_SESSION_NOT_FOUND";
     return fault.step.name == "InitProducerId" ? "COORDINATOR_LOAD_IN_PROGRESS" : "NOT_COORDINATOR";
 }
 
@@ -145,7 +147,8 @@ std::vector<Fault> plan_faults(const std::vector<Step>& steps, bool commits_on_t
         };
         const bool has_group = has("JoinGroup") || has("ConsumerGroupHeartbeat");
         if (kind == FaultKind::rebalance) return has_group;
-        if (kind == FaultKind::pause) return has_group || has("EndTxn");
+        if (kind == FaultKind::pause) return has_group || has("EndTxn") || has("ShareFetch");
+        if (kind == FaultKind::error_then_kill && has("ShareAcknowledge")) return true;
         return (kind != FaultKind::stall_then_kill && kind != FaultKind::error_then_kill) ||
                has("OffsetCommit");
     };
@@ -154,11 +157,12 @@ std::vector<Fault> plan_faults(const std::vector<Step>& steps, bool commits_on_t
     std::multimap<Rank, Fault> ranked;
     for (const auto& [step, count] : counts) {
         const std::vector<int> order = spread(count);
-        const auto step_rank = std::ranges::find(working_steps, step.name) - working_steps.begin();
+        const auto step_rank =
+            std::ranges::find(working_steps, step.role()) - working_steps.begin();
         for (std::size_t index = 0; index < kind_names.size(); ++index) {
             const auto kind = static_cast<FaultKind>(index);
-            if (!fits(kind, step.name) || !applies(kind, step)) continue;
-            auto aim = std::ranges::find(first_aims, Aim{kind, step.name}) - first_aims.begin();
+            if (!fits(kind, step.role()) || !applies(kind, step)) continue;
+            auto aim = std::ranges::find(first_aims, Aim{kind, step.role()}) - first_aims.begin();
             if (commits_on_timer && kind == FaultKind::stall_then_kill &&
                 step.name == processing_step)
                 aim = -1;
@@ -190,7 +194,8 @@ std::expected<Waiver, std::string> read_waiver(const std::string& text,
     if (colon == std::string::npos) return Waiver{text, kind};
     std::vector<std::string> steps(working_steps.begin(), working_steps.end());
     steps.insert(steps.end(), starting_steps.begin(), starting_steps.end());
-    std::erase_if(steps, [&](const std::string& step) { return !fits(kind, step); });
+    steps.insert(steps.end(), {"ShareGroupHeartbeat", "ShareFetch", "ShareAcknowledge"});
+    std::erase_if(steps, [&](const std::string& step) { return !fits(kind, Step{step}.role()); });
     if (fits(kind, proxy_step)) steps.insert(steps.end(), proxies.begin(), proxies.end());
     if (std::ranges::count(steps, text.substr(colon + 1)) == 0)
         return std::unexpected(fmt::format("the step must be one of {}", fmt::join(steps, ", ")));
@@ -228,7 +233,7 @@ std::expected<Fault, std::string> read_trial_file(std::string_view text) {
                 {text_at("step"), text_at("topic"), json["nth"].get<int>(), text_at("proxy"),
                  text_at("service")},
                 true};
-    if (fault.step.name.empty() || !fits(fault.kind, fault.step.name))
+    if (fault.step.name.empty() || !fits(fault.kind, fault.step.role()))
         return std::unexpected(fmt::format("\"step\" must be a step that {} applies to", *kind));
     return fault;
 }

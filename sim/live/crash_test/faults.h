@@ -16,6 +16,13 @@ inline constexpr std::string_view proxy_step = "request";
 
 /// A request that changes something, or that fetches records; or one of the two above.
 struct Step {
+    /// A share consumer's steps get the faults of the consumer's steps that they replace.
+    std::string_view role() const {
+        if (name == "ShareAcknowledge") return "OffsetCommit";
+        if (name == "ShareFetch") return "Fetch";
+        return name == "ShareGroupHeartbeat" ? "ConsumerGroupHeartbeat" : std::string_view(name);
+    }
+
     std::string name;        ///< of Kafka's API
     std::string topic = {};  ///< of a Produce
     int nth = 1;             ///< among the steps of its kind, over all instances

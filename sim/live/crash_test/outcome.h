@@ -40,7 +40,8 @@ struct TrialPlan {
     Baseline baseline = {};
     /// These groups start with offsets at the beginning of the input.
     std::set<std::string> rewound_groups = {};
-    bool may_rewind = true;  ///< further groups
+    std::set<std::string> share_groups = {};  ///< a commit would take their names
+    bool may_rewind = true;                   ///< further groups
     /// Waits much longer before it takes the program to be done.
     bool is_patient = false;
     Seconds time_limit = 0;
@@ -95,6 +96,7 @@ struct Outcome {
     std::map<std::string, std::map<std::string, std::size_t>>
         fields;  ///< identifying_fields by check
     std::set<std::string> groups;
+    std::set<std::string> share_groups;   ///< those of `groups`
     std::set<std::string> silent_groups;  ///< they got records, but never committed
     std::set<std::string> clients;        ///< client IDs and library names
     std::string hook_output;

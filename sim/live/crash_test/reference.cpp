@@ -126,6 +126,7 @@ private:
         if (outcome.ending == Ending::started_at_end) {
             const std::size_t before = plan_.rewound_groups.size() + plan_.late_topics.size();
             if (plan_.may_rewind && !std::ranges::includes(plan_.rewound_groups, outcome.groups)) {
+                plan_.share_groups = outcome.share_groups;
                 plan_.rewound_groups.insert(outcome.groups.begin(), outcome.groups.end());
                 // A program with a random group ID has a new group each time.
                 plan_.may_rewind = ++rewinds_ < spec_.services.size() + 2;

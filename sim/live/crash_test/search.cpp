@@ -123,6 +123,7 @@ private:
         if (faults_[index].kind == FaultKind::outage) plan.time_limit += 3 * spec_.outage;
         // Without offsets, a restarted group may skip what has arrived meanwhile, as only a new one
         // would.
+        plan.share_groups = reference_.outcome.share_groups;
         if (spec_.has_live_input()) plan.rewound_groups = reference_.outcome.groups;
         pool_.start(std::move(plan), index);
     }

@@ -133,7 +133,7 @@ void Trial::write_input() {
     const scenario::Scenario whole = run.whole_scenario();
     for (const std::string& group : plan_.rewound_groups)
         for (const scenario::Topic& topic : whole.cluster.topics) {
-            if (topic.name.starts_with("__")) continue;
+            if (topic.name.starts_with("__") || plan_.share_groups.contains(group)) continue;
             act({{"do",
                   {{"reset-offsets",
                     {{"group", group}, {"topic", topic.name}, {"to", "earliest"}}}}}});

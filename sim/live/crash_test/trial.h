@@ -136,6 +136,8 @@ private:
     void on_request(Instance& instance, const GuestInput& input);
     void note_membership(Instance& instance, const ClientRequest& request, const GuestInput& input);
     bool note_fetch(Instance& instance, const ClientRequest& request);
+    bool note_share_fetch(Instance& instance, const ClientRequest& request);
+    void prepare_share_group(const GuestInput& join);
     void note_records(Instance& instance);
     bool is_step(Instance& instance, const ClientRequest& request);
     bool reach(Step step, Instance& instance);

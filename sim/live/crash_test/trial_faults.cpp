@@ -189,7 +189,9 @@ void Trial::treat_message(const Fault& fault) {
         if (is_response) await_proxy_response(target.connection);
         return relay_.reset(target.connection);
     }
-    auto filter = messages_like(*target.request, fault.step.name, is_response);
+    // An acknowledgment can also travel in a ShareFetch.
+    const core::ApiKey api = core::peek_request_header(target.request->frame.view())->api_key;
+    auto filter = messages_like(*target.request, std::string(core::to_string(api)), is_response);
     if (!filter) {
         outcome_.is_injected = false;
         return;
@@ -230,6 +232,8 @@ void Trial::pause(Instance& instance) {
     instance.life.is_paused = true;
     expire(instance.life);
     server_.skip(core::milliseconds(100));
+    for (const std::string& group : instance.life.groups)
+        if (outcome_.share_groups.contains(group)) server_.skip(groups_.group(group).lock_duration);
     const bool has_joined = last_joins_.contains(instance.service);
     if (spec_.instances > 1 && has_joined) {
         // Another instance takes over, and gets as far as it can.

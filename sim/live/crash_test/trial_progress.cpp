@@ -268,7 +268,7 @@ void Trial::skip_rebalance_delay() {
 /// give up for good, and somebody has to restart the process. Returns true if that was done now.
 bool Trial::restart_after_fatal_error() {
     if (!plan_.fault || plan_.fault->kind != FaultKind::fatal_error || !outcome_.is_injected ||
-        plan_.fault->step.name == "Produce" || plan_.fault->step.name == "OffsetCommit" ||
+        plan_.fault->step.name == "Produce" || plan_.fault->step.role() == "OffsetCommit" ||
         std::exchange(outcome_.needed_restart, true))
         return false;
     for (Instance& instance : instances_) kill(instance);

@@ -33,6 +33,10 @@ std::string text_of(const ClientRequest& request, const Speech& say) {
         text += shown++ == 0 ? " " : ", ";
         if (request.api == ApiKey::produce)
             text += say.fill("{} to {}", "{} 条到 {}", number, name);
+        else if (core::api_of(request.api).is_for_share_groups())
+            text += number < 0 ? name
+                               : say.fill("{}, acknowledging up to offset {}",
+                                          "{}，确认到偏移量 {}", name, number);
         else if (request.api == ApiKey::fetch)
             text += say.fill("{} from offset {}", "{} 从偏移量 {} 起", name, number);
         else
@@ -113,6 +117,7 @@ void Trial::on_request(Instance& instance, const GuestInput& input) {
             return server_.run().topic_name(name, id);
         });
     note_membership(instance, request, input);
+    if (request.api == ApiKey::share_group_heartbeat && request.joins) prepare_share_group(input);
     if (!request.transactional_id.empty()) life.transactions.insert(request.transactional_id);
     Link& link = links_[input.link];
     const bool is_produce = request.api == ApiKey::produce;
@@ -127,7 +132,8 @@ void Trial::on_request(Instance& instance, const GuestInput& input) {
     if (is_produce) look_for_processing(&instance);
     if (is_produce && outage_ == "") reject_produce(input, request.is_acks_all);
     link.is_held |= follows_target(instance) || request.api == life.held_api;
-    Step step{.name = std::string(core::to_string(request.api))};
+    Step step{.name = std::string(
+                  core::to_string(request.acknowledges ? ApiKey::share_acknowledge : request.api))};
     if (is_produce && !request.partitions.empty())
         step.topic = request.partitions.begin()->first.topic;
     if (reach(std::move(step), instance)) {
@@ -141,8 +147,9 @@ void Trial::on_request(Instance& instance, const GuestInput& input) {
 void Trial::note_membership(Instance& instance, const ClientRequest& request,
                             const GuestInput& input) {
     Life& life = instance.life;
-    const bool is_heartbeat =
-        request.api == ApiKey::heartbeat || request.api == ApiKey::consumer_group_heartbeat;
+    const bool is_heartbeat = request.api == ApiKey::heartbeat ||
+                              request.api == ApiKey::consumer_group_heartbeat ||
+                              request.api == ApiKey::share_group_heartbeat;
     const bool may_wait = request.api == ApiKey::join_group || request.api == ApiKey::sync_group;
     if (!request.group.empty()) {
         outcome_.groups.insert(request.group);
@@ -231,6 +238,10 @@ bool Trial::is_step(Instance& instance, const ClientRequest& request) {
                     std::max(baseline_.commit_delay, clock_now() - fetch->second.at);
             return is_new;
         }
+        case ApiKey::share_fetch:
+            return note_share_fetch(instance, request) || request.acknowledges;
+        case ApiKey::share_acknowledge: return request.acknowledges;
+        case ApiKey::share_group_heartbeat:
         case ApiKey::consumer_group_heartbeat: return request.joins;
         case ApiKey::produce:
         case ApiKey::join_group:
@@ -249,7 +260,7 @@ bool Trial::reach(Step step, Instance& instance) {
     step.service = instance.service;
     step.nth = ++step_counts_[step.kind()];
     const bool is_awaited =
-        awaited_ && (*awaited_ == step || (awaited_->nth == 0 && awaited_->name == step.name &&
+        awaited_ && (*awaited_ == step || (awaited_->nth == 0 && awaited_->name == step.role() &&
                                            target_ && target_->instance == &instance));
     if (is_awaited) awaited_.reset();
     if (is_reference()) outcome_.steps.push_back(std::move(step));

@@ -56,10 +56,11 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Baseline, inputs, commits, is_job, has_input,
                                    working_gap, settling_gap, duration)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, ending, detail, is_injected, has_committed_all,
                                    has_exited, needed_restart, results, written_topics, groups,
-                                   steps, baseline, timeline, lost_acked, duplicated_by_retry,
-                                   is_acks_all, had_committed_at_fault, has_jumped_ahead,
-                                   has_backlog, skipped_topics, unchecked_records, fields,
-                                   silent_groups, clients, hook_output, proxy_errors, duration)
+                                   share_groups, steps, baseline, timeline, lost_acked,
+                                   duplicated_by_retry, is_acks_all, had_committed_at_fault,
+                                   has_jumped_ahead, has_backlog, skipped_topics, unchecked_records,
+                                   fields, silent_groups, clients, hook_output, proxy_errors,
+                                   duration)
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, step, is_targeted, is_acks_all)
 inline void to_json(nlohmann::json& to, const std::optional<Fault>& from) {
@@ -68,8 +69,8 @@ inline void to_json(nlohmann::json& to, const std::optional<Fault>& from) {
 inline void from_json(const nlohmann::json& from, std::optional<Fault>& to) {
     if (!from.is_null()) to = from.get<Fault>();
 }
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialPlan, fault, baseline, rewound_groups, may_rewind,
-                                   is_patient, time_limit, late_topics, mirrors_project,
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialPlan, fault, baseline, rewound_groups, share_groups,
+                                   may_rewind, is_patient, time_limit, late_topics, mirrors_project,
                                    awaits_commits, is_probe, number)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResultCheck, what, is_exactly_once)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HookCommands, with, setup, ready, drive, teardown)

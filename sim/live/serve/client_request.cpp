@@ -10,6 +10,8 @@
 #include "core/protocol/offset_commit.h"
 #include "core/protocol/offset_fetch.h"
 #include "core/protocol/produce.h"
+#include "core/protocol/share_fetch.h"
+#include "core/protocol/share_group.h"
 #include "core/protocol/sync_group.h"
 #include "core/protocol/txn_offset_commit.h"
 #include "core/record/batch.h"
@@ -36,8 +38,10 @@ private:
         const auto request = core::decode_request<Request>(frame);
         if (!request) return;
         const Request& body = request->body;
-        if constexpr (requires { body.group_id; }) into_.group = body.group_id;
-        if constexpr (requires { body.member_id; }) into_.member = body.member_id;
+        if constexpr (requires { body.group_id; })
+            into_.group = std::optional(body.group_id).value_or("");
+        if constexpr (requires { body.member_id; })
+            into_.member = std::optional(body.member_id).value_or("");
         if constexpr (requires { body.transactional_id.has_value(); })
             into_.transactional_id = body.transactional_id.value_or("");
         else if constexpr (requires { body.transactional_id; })
@@ -80,7 +84,24 @@ private:
                     one.committed_offset;
     }
     void read(const core::JoinGroupRequest&) { into_.joins = true; }
-    void read(const core::ConsumerGroupHeartbeatRequest& request) {
+    void read(const core::ShareFetchRequest& request) { read_acknowledgments(request.topics); }
+    void read(const core::ShareAcknowledgeRequest& request) {
+        read_acknowledgments(request.topics);
+    }
+    void read_acknowledgments(const auto& topics) {
+        for (const auto& [topic, partitions] : topics)
+            for (const auto& [index, batches] : partitions) {
+                into_.partitions[{topic_name_("", topic), index}] =
+                    batches.empty() ? -1 : batches.back().last_offset;
+                for (const core::AcknowledgementBatch& batch : batches)
+                    for (const std::int8_t type : batch.acknowledge_types)
+                        into_.acknowledges |=
+                            core::AcknowledgeType{type} != core::AcknowledgeType::renew;
+            }
+    }
+    void read(const core::ConsumerGroupHeartbeatRequest& request) { read_epoch(request); }
+    void read(const core::ShareGroupHeartbeatRequest& request) { read_epoch(request); }
+    void read_epoch(const auto& request) {
         into_.joins = request.member_epoch == 0;
         into_.leaves = request.member_epoch < 0;
     }
@@ -108,7 +129,8 @@ ClientRequest read_client_request(
                      core::OffsetCommitRequest, core::TxnOffsetCommitRequest,
                      core::JoinGroupRequest, core::SyncGroupRequest, core::HeartbeatRequest,
                      core::ConsumerGroupHeartbeatRequest, core::InitProducerIdRequest,
-                     core::EndTxnRequest>(frame);
+                     core::EndTxnRequest, core::ShareGroupHeartbeatRequest, core::ShareFetchRequest,
+                     core::ShareAcknowledgeRequest>(frame);
     return request;
 }
 

@@ -20,10 +20,11 @@ struct ClientRequest {
     std::string transactional_id = {};
     /// With the offset to fetch or to commit; of a Produce, with the number of records.
     std::map<core::TopicPartition, std::int64_t> partitions = {};
-    bool joins = false;        ///< a JoinGroup, or the first heartbeat of a KIP-848 member
-    bool leaves = false;       ///< likewise
-    bool commits = false;      ///< an EndTxn that does not abort
-    bool is_acks_all = false;  ///< of a Produce
+    bool joins = false;         ///< a JoinGroup, or the first heartbeat of a KIP-848 member
+    bool leaves = false;        ///< likewise
+    bool commits = false;       ///< an EndTxn that does not abort
+    bool is_acks_all = false;   ///< of a Produce
+    bool acknowledges = false;  ///< a ShareFetch or ShareAcknowledge that ends a delivery
 };
 
 /// `topic_name` gets a topic's name and ID, one of which the request has. A request that cannot be

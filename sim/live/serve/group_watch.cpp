@@ -46,11 +46,21 @@ void GroupWatch::on_event(const core::trace::Event& event) {
     const auto text = [&](trace::Name name) {
         return std::string(run_.world().names().text(name));
     };
+    const auto move_start = [&](const auto& share) {
+        groups_[text(share.group)].offsets[{text(share.partition.topic), share.partition.index}] =
+            share.start_offset;
+    };
     const trace::Payload& fact = event.payload;
     if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&fact)) {
         const core::TopicPartition partition{text(commit->partition.topic),
                                              commit->partition.index};
         groups_[text(commit->group)].offsets[partition] = commit->offset;
+    } else if (const auto* loaded = std::get_if<trace::ShareLoaded>(&fact)) {
+        move_start(*loaded);
+    } else if (const auto* advanced = std::get_if<trace::ShareAdvanced>(&fact)) {
+        move_start(*advanced);
+    } else if (const auto* acquired = std::get_if<trace::ShareAcquired>(&fact)) {
+        groups_[text(acquired->group)].lock_duration = core::milliseconds(acquired->lock_ms);
     } else if (const auto* expired = std::get_if<trace::OffsetsExpired>(&fact)) {
         groups_[text(expired->group)].offsets.erase(
             {text(expired->partition.topic), expired->partition.index});

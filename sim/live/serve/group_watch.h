@@ -20,6 +20,7 @@ public:
     struct Group {
         std::map<core::TopicPartition, core::Offset> offsets;
         std::set<std::string> members;  ///< their IDs
+        core::Duration lock_duration;   ///< of a share group, whose `offsets` are its start offsets
     };
 
     /// `run` outlives it. Only events from now on are known.

@@ -26,6 +26,8 @@ constexpr auto end_words = std::to_array<EndWords>({
     {RecordEnd::lost, "acknowledged but lost", "已确认却丢失"},
     {RecordEnd::skipped, "skipped by {reader}", "被 {reader} 跳过"},
     {RecordEnd::dead_lettered, "skipped and sent to a dead-letter topic", "被跳过并转入死信主题"},
+    {RecordEnd::rejected, "rejected by {reader}", "被 {reader} 拒绝"},
+    {RecordEnd::archived, "archived at the delivery limit", "达到投递次数上限而被归档"},
     {RecordEnd::compacted, "removed by compaction before {reader} read {them}",
      "在 {reader} 读取前被日志压缩清除"},
     {RecordEnd::expired, "removed by retention or DeleteRecords before {reader} read {them}",
@@ -101,6 +103,8 @@ std::string entry_line(const AccountEntry& entry, const Account& account, const 
             parts.push_back(say.fill("{} {}", "{} 条{}", count, end_text(entry, words.end, say)));
     std::string line = fmt::format("{}{}{}", records_text(entry, account, say), say(": ", "："),
                                    fmt::join(parts, say(", ", "，")));
+    if (entry.redelivered.count > 0)
+        line += say.fill("; {} redelivered", "；{} 条被重新投递", entry.redelivered.count);
     if (entry.stale_keys.count > 0)
         line += say.fill("; {}", "；{}", stale_keys_text(entry.stale_keys, say));
     return line;

@@ -123,6 +123,8 @@ Json json_of(const AccountEntry& entry) {
     for (std::size_t i = 0; i < record_class_names.size(); ++i)
         json["records"][std::string(record_class_names[i])] =
             entry.count(static_cast<RecordClass>(i));
+    if (entry.redelivered.count > 0) json["redelivered"] = entry.redelivered.count;
+    if (const auto count = entry[RecordEnd::archived].count; count > 0) json["archived"] = count;
     if (entry.stale_keys.count > 0) json["stale_keys"] = entry.stale_keys.count;
     return json;
 }

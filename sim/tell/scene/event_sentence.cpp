@@ -7,6 +7,7 @@
 #include "sim/tell/scene/group_sentences.h"
 #include "sim/tell/scene/placement_sentences.h"
 #include "sim/tell/scene/quorum_sentences.h"
+#include "sim/tell/scene/share_sentences.h"
 #include "sim/tell/scene/transaction_sentences.h"
 #include "sim/tell/scene/world_sentences.h"
 
@@ -24,7 +25,8 @@ struct AllSentences : WorldSentences,
                       ApplicationSentences,
                       TransactionSentences,
                       QuorumSentences,
-                      PlacementSentences {
+                      PlacementSentences,
+                      ShareSentences {
     using WorldSentences::operator();
     using ClusterSentences::operator();
     using ClientSentences::operator();
@@ -33,13 +35,14 @@ struct AllSentences : WorldSentences,
     using TransactionSentences::operator();
     using QuorumSentences::operator();
     using PlacementSentences::operator();
+    using ShareSentences::operator();
 };
 
 }  // namespace
 
 std::string sentence_of(const trace::Event& event, const Teller& teller) {
     const SentenceWriter writer{event, teller};
-    const AllSentences sentences{{writer}, {writer}, {writer}, {writer},
+    const AllSentences sentences{{writer}, {writer}, {writer}, {writer}, {writer},
                                  {writer}, {writer}, {writer}, {writer}};
     // Names come from scenario files and real clients.
     return core::printable(std::visit(sentences, event.payload));

@@ -24,6 +24,8 @@ bool is_story(core::ApiKey api) {
     switch (api) {
         case core::ApiKey::produce:
         case core::ApiKey::fetch:
+        case core::ApiKey::share_fetch:
+        case core::ApiKey::share_acknowledge:
         case core::ApiKey::init_producer_id:
         case core::ApiKey::offset_for_leader_epoch:
         case core::ApiKey::alter_partition:
@@ -170,6 +172,36 @@ struct Judge {
     }
     Sight operator()(const trace::ReadReplicaChanged&) const {
         return {Weight::notable, {"consumer changes replica", "消费者改读其他副本"}};
+    }
+    Sight operator()(const trace::ShareLoaded&) const {
+        return {Weight::routine, {"share state loaded", "加载共享状态"}};
+    }
+    Sight operator()(const trace::ShareUnloaded&) const {
+        return {Weight::routine, {"locks dropped", "锁被丢弃"}};
+    }
+    Sight operator()(const trace::ShareAdvanced&) const {
+        return {Weight::routine, {"start offset advanced", "起始 offset 前移"}};
+    }
+    Sight operator()(const trace::ShareAcquired&) const {
+        return {Weight::visible, {"records locked", "消息被锁定"}};
+    }
+    Sight operator()(const trace::ShareRenewed&) const {
+        return {Weight::visible, {"lock renewed", "锁已续期"}};
+    }
+    Sight operator()(const trace::ShareAccepted&) const {
+        return {Weight::visible, {"records accepted", "消息被确认"}};
+    }
+    Sight operator()(const trace::ShareReleased&) const {
+        return {Weight::notable, {"records released", "消息被释放"}};
+    }
+    Sight operator()(const trace::ShareArchived&) const {
+        return {Weight::notable, {"records archived", "消息被归档"}};
+    }
+    Sight operator()(const trace::ShareAckFailed&) const {
+        return {Weight::notable, {"acknowledgment failed", "确认失败"}};
+    }
+    Sight operator()(const trace::ShareReset&) const {
+        return {Weight::notable, {"start offset reset", "起始 offset 被重置"}};
     }
     Sight operator()(const trace::IsrShrunk&) const {
         return {Weight::notable, {"ISR shrunk", "ISR 缩小"}};

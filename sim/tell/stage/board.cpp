@@ -133,7 +133,8 @@ Board fill_board(const Pad& pad, const Reserved& reserved) {
                        count(Layer::disks) + count(Layer::transactions) + count(Layer::batches);
     board.marks_wanted = std::clamp(labels, source.is_live ? 0 : 1,
                                     board.rows.size() * board.columns.size() == 1 ? 6 : 1);
-    board.is_level = !pad.shows(Layer::effects) && !board.rows.empty() &&
+    board.is_level = std::ranges::none_of(source.cast.readers, &Cast::Reader::is_share) &&
+                     !pad.shows(Layer::effects) && !board.rows.empty() &&
                      !source.cast.readers.empty() && source.cast.services.empty() &&
                      (source.is_live || source.cast.readers.size() <= 2);
     board.producers = producer_boxes(pad, reserved.in_producer);

@@ -73,6 +73,18 @@ private:
         return box;
     }
 
+    std::string locks_of(const GroupView& group, trace::Name member) const {
+        const SharedRecords* first = nullptr;
+        for (const GroupPartitionView& partition : group.partitions)
+            for (const SharedRecords& one : partition.share.records)
+                if (one.state == SharedRecords::State::locked && one.client == member &&
+                    (first == nullptr || one.expires < first->expires))
+                    first = &one;
+        if (first == nullptr) return pad_.say("No locks", "没有锁");
+        return pad_.say("Lock {} s, delivery {}", "锁剩 {} 秒，第 {} 次",
+                        first->seconds_left(source_.time), first->deliveries);
+    }
+
     void add_assignment(Box& box) const {
         const GroupView* group = source_.group(reader_);
         const NodeView* node = source_.node(box.node);
@@ -90,6 +102,8 @@ private:
         if (std::ranges::count(group->members, node->name, &MemberView::client) == 0)
             box.shelves.push_back(
                 {pad_.say("Not in the group", "不在组里"), Need::wanted, Tone::strong});
+        else if (reader_.is_share)
+            box.shelves.push_back({locks_of(*group, node->name)});
         else if (owned.empty())
             box.shelves.push_back({pad_.say("No partition", "没有分区")});
         else if (reader_.members.size() > 1 || source_.partitions().size() > 1)
@@ -160,8 +174,8 @@ private:
 
     /// With several members, it would seem to be about the last one. The logs show it too.
     void add_offsets(Box& box) const {
-        if (source_.group(reader_) == nullptr || !pad_.shows(Layer::watermarks) ||
-            reader_.members.size() > 1)
+        if (source_.group(reader_) == nullptr || reader_.is_share ||
+            !pad_.shows(Layer::watermarks) || reader_.members.size() > 1)
             return;
         std::vector<std::int64_t> offsets;
         std::int64_t lag = 0;

@@ -19,6 +19,7 @@ bool applies(Layer layer, const Source& source) {
         case Layer::copies: return !source.is_live && !cast.readers.empty() && !cast.topics.empty();
         case Layer::transactions:
             return source.shows(layer) || scenario::has_transactions(source.scenario);
+        case Layer::locks: return std::ranges::any_of(cast.readers, &Cast::Reader::is_share);
         case Layer::score: return !source.is_live;
         case Layer::positions:
         case Layer::coordinators:
@@ -35,7 +36,7 @@ bool is_on(Layer layer, const Source& source) {
 
 bool has_close_up(const Source& source) {
     return is_on(Layer::quorum, source) || is_on(Layer::calls, source) ||
-           is_on(Layer::copies, source);
+           is_on(Layer::copies, source) || is_on(Layer::locks, source);
 }
 
 bool draw_close_up(Pad& pad, Rect area) {
@@ -46,6 +47,8 @@ bool draw_close_up(Pad& pad, Rect area) {
         draw_quorum(pad, area);
     else if (is_on(Layer::calls, source))
         draw_calls(pad, area);
+    else if (is_on(Layer::locks, source))
+        draw_locks(pad, area);
     else
         draw_copies(pad, area);
     // Every other node stays in sight, so that it can still be struck.

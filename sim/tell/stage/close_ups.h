@@ -13,6 +13,8 @@ void draw_quorum(Pad& pad, Rect area);
 void draw_calls(Pad& pad, Rect area);
 /// The buffers that a batch passes from a broker's disk to a consumer.
 void draw_copies(Pad& pad, Rect area);
+/// A share group: the holder, lock timer and delivery count of each record.
+void draw_locks(Pad& pad, Rect area);
 
 /// False: none of them is on, and nothing is drawn.
 bool draw_close_up(Pad& pad, Rect area);

@@ -32,15 +32,16 @@ Bilingual title_of(Layer layer) {
                                            {"Counts of records", "消息计数"},
                                            {"Controller quorum", "控制器 quorum"},
                                            {"Calls and waits", "调用和等待"},
-                                           {"Copy path", "拷贝路径"}};
+                                           {"Copy path", "拷贝路径"},
+                                           {"Record locks", "消息锁"}};
     static_assert(std::size(titles) == std::size(scenario::layer_words));
-    static_assert(std::size(titles) == std::to_underlying(Layer::copies) + 1);
+    static_assert(std::size(titles) == std::to_underlying(Layer::locks) + 1);
     return titles[std::to_underlying(layer)];
 }
 
 void Options::set(Layer layer, bool is_on) {
-    // The stage has room for one of the first three, and a card has one line for the others.
-    for (const Layers rivals : {Layers{Layer::quorum, Layer::calls, Layer::copies},
+    // The stage has room for one of the first four, and a card has one line for the others.
+    for (const Layers rivals : {Layers{Layer::quorum, Layer::calls, Layer::copies, Layer::locks},
                                 Layers{Layer::epochs, Layer::keys, Layer::sequences}})
         if (is_on && rivals.has(layer)) hidden = hidden.with(rivals, {});
     shown.set(layer, is_on);

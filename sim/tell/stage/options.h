@@ -36,6 +36,7 @@ enum class Layer : std::uint8_t {
     quorum,
     calls,
     copies,
+    locks,
 };
 
 std::optional<Layer> layer_named(std::string_view word);

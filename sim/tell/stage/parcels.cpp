@@ -24,7 +24,8 @@ struct Parcel {
     bool is_stopped() const { return is_dropped || is_blocked; }
     bool is_request() const { return message().kind == trace::Kind::request; }
     bool has_records() const {
-        return cargo != nullptr && (is_request() || message().api == core::ApiKey::fetch);
+        return cargo != nullptr && (is_request() || message().api == core::ApiKey::fetch ||
+                                    message().api == core::ApiKey::share_fetch);
     }
 };
 

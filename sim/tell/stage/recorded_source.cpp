@@ -52,12 +52,16 @@ void RecordedSource::cast_nodes(const scene::Look& look) {
         if (!client.consumer) continue;
         const std::string reader = reader_name(client);
         if (std::ranges::count(cast.readers, reader, &Cast::Reader::name) == 0)
-            cast.readers.push_back({reader,
-                                    client.consumer->group().empty()
-                                        ? ""
-                                        : say("Group {}", "消费者组 {}", core::printable(reader)),
-                                    fmt::format("group:{}@{}", reader, client.id),
-                                    {}});
+            cast.readers.push_back(
+                {reader,
+                 client.consumer->group().empty() ? ""
+                 : client.consumer->is_share
+                     ? say("Share group {}", "共享组 {}", core::printable(reader))
+                     : say("Group {}", "消费者组 {}", core::printable(reader)),
+                 fmt::format("group:{}@{}", reader, client.id),
+                 {},
+                 false,
+                 client.consumer->is_share});
         std::ranges::find(cast.readers, reader, &Cast::Reader::name)->members.push_back(client.id);
     }
 }

@@ -92,6 +92,13 @@ void ReplicaCell::draw_readers() {
             readers.push_back(&reader);
     for (const Cast::Reader* reader : readers) {
         const std::string who = readers.size() > 1 ? reader->name + ": " : "";
+        if (reader->is_share) {
+            if (const auto start = source_.committed(*reader, row_.partition);
+                start && pad_.shows(Layer::watermarks))
+                flag(*start, {who + pad_.say("Start offset {}", "起始偏移量 {}", start->value)},
+                     pad_.theme.panel, pad_.theme.good);
+            continue;
+        }
         if (const auto offset = source_.committed(*reader, row_.partition);
             offset && pad_.shows(Layer::watermarks))
             flag(*offset,

@@ -32,6 +32,7 @@ struct Cast {
         std::string entity;
         std::vector<std::string> members;
         bool is_chosen = false;  ///< if none is, the logs show the offsets of all
+        bool is_share = false;
     };
 
     std::vector<std::string> brokers, controllers, services;

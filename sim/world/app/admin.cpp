@@ -141,11 +141,14 @@ void Admin::begin_order() {
         return alter_configs(*configs);
     if (const auto* move = std::get_if<scenario::Reassign>(&what)) return reassign(*move);
     const auto done = [this](core::ErrorCode error) { end_order(error); };
-    if (const auto* deletion = std::get_if<scenario::DeleteRecords>(&what))
+    if (const auto* deletion = std::get_if<scenario::DeleteRecords>(&what)) {
         errand_ = std::make_unique<RecordDeletion>(env_, brokers_, *deletion, done);
-    else
-        errand_ = std::make_unique<OffsetReset>(env_, brokers_,
-                                                std::get<scenario::ResetOffsets>(what), done);
+    } else {
+        const auto& order = std::get<scenario::ResetOffsets>(what);
+        auto reset = std::make_unique<OffsetReset>(env_, brokers_, order, done);
+        reset->set_share_group(tasks_.share_groups.contains(order.group));
+        errand_ = std::move(reset);
+    }
     errand_->start();
 }
 

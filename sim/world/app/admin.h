@@ -16,6 +16,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -40,6 +41,7 @@ struct AdminTasks {
     /// Wanted: asked for again and again until they exist.
     std::vector<core::CreateTopicsRequest::CreatableTopic> topics;
     std::deque<AdminOrder> orders;  ///< one after the other
+    std::set<std::string> share_groups = {};
 
     bool are_done() const { return topics.empty() && orders.empty(); }
 };

@@ -107,6 +107,8 @@ private:
     void recover() {
         const OnError rule = application_.spec_.process.on_error;
         if (rule == OnError::skip) return end_job(true);
+        if (rule == OnError::release) return end_job(true, core::AcknowledgeType::release);
+        if (rule == OnError::reject) return end_job(true, core::AcknowledgeType::reject);
         if (rule == OnError::park_key) return application_.park(*std::exchange(job_, std::nullopt));
         if (application_.stopped_) {
             application_.drop_queued();
@@ -125,7 +127,10 @@ private:
         timer_.arm(std::max(retry_pause, application_.takes(*job_)));
     }
 
-    void end_job(bool done) { application_.on_job_ended(*std::exchange(job_, std::nullopt), done); }
+    void end_job(bool done, core::AcknowledgeType type = core::AcknowledgeType::accept) {
+        if (const auto job = std::exchange(job_, std::nullopt))
+            application_.on_job_ended(*job, done, type);
+    }
     core::Tracer& tracer() { return application_.env_.tracer(); }
 
     ConsumingApplication& application_;
@@ -141,12 +146,11 @@ ConsumingApplication::ConsumingApplication(core::Env& env, ConsumingParts parts,
     : env_(env),
       spec_(spec),
       records_(parts.records),
-      in_group_(!spec.group().empty()),
+      in_group_(!spec.group().empty() && !spec.is_share),
       instance_id_(parts.consumer.config.group_instance_id),
-      consumer_(env, std::move(parts.consumer), callbacks()),
-      committer_(consumer_, spec.process.commit),
+
       sink_(parts.sink),
-      effect_(env.tracer().intern(spec.process.effect)),
+
       looks_at_keys_(spec.process.threads_by == scenario::ThreadsBy::key ||
                      spec.process.on_error == OnError::park_key),
       looks_at_records_(RecordDirectory::is_needed(spec)),
@@ -160,8 +164,18 @@ ConsumingApplication::ConsumingApplication(core::Env& env, ConsumingParts parts,
       retry_commit_(env.clock(), [this] { retry_commit(); }),
       stores_offsets_(in_group_ && !scenario::stores_offsets_when_polled(spec.config)),
       verifies_batches_(skips_crc_checks(spec.config)) {
+    if (spec.is_share) {
+        share_ = std::make_unique<core::ShareConsumer>(env, std::move(parts.consumer), callbacks());
+        source_ = share_.get();
+    } else {
+        consumer_ = std::make_unique<core::Consumer>(env, std::move(parts.consumer), callbacks());
+        committer_ = std::make_unique<Committer>(*consumer_, spec.process.commit);
+        committer_->on_failure([this](core::ErrorCode error) { on_commit_failed(error); });
+        source_ = consumer_.get();
+    }
+    effect_ = env.tracer().intern(spec.process.effect);
     if (parts.output) open_output(std::move(*parts.output), parts.numbers);
-    committer_.on_failure([this](core::ErrorCode error) { on_commit_failed(error); });
+
     for (std::int32_t i = 0; i < spec.process.threads; ++i)
         workers_.push_back(std::make_unique<Worker>(*this, i));
 }
@@ -179,11 +193,11 @@ void ConsumingApplication::begin_to_read() {
     is_reading_ = true;
     if (spec_.process.commit.rescan) take_up_left_work();
     if (!spec_.subscribe.empty())
-        return consumer_.subscribe({spec_.subscribe.begin(), spec_.subscribe.end()});
+        return source_->subscribe({spec_.subscribe.begin(), spec_.subscribe.end()});
     std::vector<core::Consumer::Assignment> assignments;
     for (const core::TopicPartition& partition : spec_.assign)
         assignments.push_back({.partition = partition});
-    consumer_.assign(assignments);
+    consumer_->assign(assignments);
     seek(spec_.assign);
 }
 
@@ -197,12 +211,13 @@ void ConsumingApplication::run() {
 /// One turn; false: it waits, for records or for an answer.
 bool ConsumingApplication::advance() {
     const bool after = spec_.process.commit.when == scenario::Commit::When::after;
-    if (commits() && after && !told_ && spec_.process.commit.every == 0 && committer_.has_news()) {
+    if (commits() && after && !told_ && spec_.process.commit.every == 0 && committer_->has_news()) {
         commit_after_work();
         return true;
     }
-    const std::vector<core::PolledRecords> polled = consumer_.poll();
+    const std::vector<core::PolledRecords> polled = source_->poll();
     if (polled.empty()) return false;
+    if (share_) on_acquired();
     if (!spec_.process.given) return true;
     if (!can_read(polled)) {
         stop(core::ErrorCode::corrupt_message);
@@ -242,7 +257,7 @@ void ConsumingApplication::take(const core::PolledRecords& polled) {
         });
         ASSERT(read.has_value(), "a batch that the consumer accepted cannot be read");
     }
-    if (in_group_) committer_.on_polled(polled.partition, range.offset, range.count);
+    if (in_group_) committer_->on_polled(polled.partition, range.offset, range.count);
     const core::TopicPartition& place = *places_.insert(polled.partition).first;
     for (std::int32_t i = 0; i < range.count; ++i) {
         Job job{.partition = partition, .place = &place, .offset = range.offset + i};
@@ -265,14 +280,15 @@ void ConsumingApplication::on_finished() {
         // Who commits when partitions go does so on closing, too. The others end their last turn.
         const bool after = spec_.process.commit.when == scenario::Commit::When::after;
         const bool tells = after && !spec_.process.commits_on_revoke && !told_;
-        return tells && commits() && committer_.has_news() ? commit_after_work() : close();
+        return tells && commits() && committer_->has_news() ? commit_after_work() : close();
     }
     run();
 }
 
 bool ConsumingApplication::is_done() const {
     const bool waits = !parking_.empty() && !stopped_;
-    return in_work_ == 0 && !waits && !blocked_ && committer_.open() == 0 && !retry_commit_.armed();
+    return in_work_ == 0 && !waits && !blocked_ && (share_ || committer_->open() == 0) &&
+           !retry_commit_.armed();
 }
 
 void ConsumingApplication::hand_out(Job job) {
@@ -318,13 +334,18 @@ SinkAnswer ConsumingApplication::write(const Job& job) {
     if (sink_ == nullptr) return SinkAnswer::fresh;
     std::optional<core::Offset> next;
     if (spec_.process.commit.when == scenario::Commit::When::with_output)
-        next = committer_.next_after(*job.place, job.offset);
+        next = committer_->next_after(*job.place, job.offset);
     return sink_->finish(job.item(), next);
 }
 
 /// `done`: it need not come again.
-void ConsumingApplication::on_job_ended(const Job& job, bool done) {
+void ConsumingApplication::on_job_ended(const Job& job, bool done, core::AcknowledgeType type) {
     --in_work_;
+    if (share_) {
+        has_unfinished_ |= !done;
+        if (done) acknowledge(job, type);
+        return;
+    }
     if (job.parked) {
         told_ = false;
         leave_parking(job);
@@ -332,8 +353,8 @@ void ConsumingApplication::on_job_ended(const Job& job, bool done) {
     // Who hands over tells its group at every poll, and once more when all is done.
     if (spec_.process.hands_over && in_work_ == 0) told_ = false;
     const bool after = spec_.process.commit.when == scenario::Commit::When::after;
-    const bool is_due = done && in_group_ && committer_.on_finished(*job.place, job.offset);
-    if (done && stores_offsets_) consumer_.store(committer_.finished(*job.place));
+    const bool is_due = done && in_group_ && committer_->on_finished(*job.place, job.offset);
+    if (done && stores_offsets_) consumer_->store(committer_->finished(*job.place));
     if (is_due && commits() && after) commit_midway();
 }
 
@@ -385,22 +406,25 @@ void ConsumingApplication::leave_parking(const Job& job) {
 }
 
 bool ConsumingApplication::handles(core::ConnectionId connection) const {
-    return consumer_.handles(connection) ||
+    return source_->handles(connection) ||
            (output_producer() != nullptr && output_producer()->handles(connection));
 }
 
 void ConsumingApplication::on_connected(core::ConnectionId connection) {
-    if (consumer_.handles(connection)) return consumer_.on_connected(connection);
+    if (source_->handles(connection))
+        return source_->network_of(connection).on_connected(connection);
     output_producer()->on_connected(connection);
 }
 
 void ConsumingApplication::on_frame(core::ConnectionId connection, const core::Frame& frame) {
-    if (consumer_.handles(connection)) return consumer_.on_frame(connection, frame);
+    if (source_->handles(connection))
+        return source_->network_of(connection).on_frame(connection, frame);
     output_producer()->on_frame(connection, frame);
 }
 
 void ConsumingApplication::on_closed(core::ConnectionId connection, core::CloseReason reason) {
-    if (consumer_.handles(connection)) return consumer_.on_closed(connection, reason);
+    if (source_->handles(connection))
+        return source_->network_of(connection).on_closed(connection, reason);
     output_producer()->on_closed(connection, reason);
 }
 
@@ -409,10 +433,10 @@ void ConsumingApplication::shut_down(std::function<void()> done) {
     stopped_ = true;
     closing_ = std::move(done);
     if (emitter_ && emitter_->is_transactional()) flush_if_idle();
-    if (in_group_) return on_finished();  // everything that was polled is finished first
+    if (in_group_ || share_) return on_finished();  // everything that was polled is finished first
     drop_queued();
     if (emitter_) return on_finished();  // a worker may still emit a record
-    consumer_.close();
+    consumer_->close();
     left_ = true;
     close_output(std::exchange(closing_, nullptr));
 }

@@ -12,6 +12,7 @@
 // it works, the group waits.
 
 #include "core/consumer/consumer.h"
+#include "core/consumer/share_consumer.h"
 #include "core/env/env.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/committer.h"
@@ -51,7 +52,7 @@ public:
     /// Nothing polled waits to be processed, no commit for its answer.
     bool is_done() const;
     /// It has read everything there is, and its group gives it nothing else.
-    bool is_caught_up() const { return stopped_ || consumer_.is_caught_up(); }
+    bool is_caught_up() const { return stopped_ || source_->is_caught_up(); }
     /// By an error, not because it was told to end.
     bool has_stopped() const { return stopped_ && !closing_ && !left_; }
 
@@ -114,7 +115,8 @@ private:
     core::Duration takes(const Job& job);
     bool fails(const Job& job) const;
     SinkAnswer write(const Job& job);
-    void on_job_ended(const Job& job, bool done);
+    void on_job_ended(const Job& job, bool done,
+                      core::AcknowledgeType type = core::AcknowledgeType::accept);
 
     // The group (grouped_consuming.cpp).
     core::ConsumerCallbacks callbacks();
@@ -133,6 +135,12 @@ private:
     void on_revoked(const core::PartitionList& partitions, core::Done done);
     void let_go(const core::PartitionList& partitions);
     void close();
+
+    // A share group (share_consuming.cpp).
+    void on_acquired();
+    void acknowledge(const Job& job, core::AcknowledgeType type);
+    void commit_acknowledgments();
+    void renew_locks();
 
     // Output (consuming_output.cpp).
     void open_output(core::ProducerOptions options, Outbox& numbers);
@@ -162,10 +170,13 @@ private:
     core::Env& env_;
     const scenario::ConsumerSpec& spec_;
     const RecordDirectory& records_;
-    bool in_group_;
+    bool in_group_;            ///< a consumer group
     std::string instance_id_;  ///< its group.instance.id
-    core::Consumer consumer_;
-    Committer committer_;
+                               // It has either a consumer with its committer, or a share consumer.
+    std::unique_ptr<core::Consumer> consumer_;
+    std::unique_ptr<Committer> committer_;
+    std::unique_ptr<core::ShareConsumer> share_;
+    core::RecordSource* source_ = nullptr;
     Sink* sink_;
     std::unique_ptr<DeadLetters> dead_letters_;
     std::unique_ptr<Emitter> emitter_;  ///< if there is one, it writes the dead letters too
@@ -197,6 +208,9 @@ private:
     /// The offsets after the input of the open transaction.
     std::map<core::TopicPartition, core::Offset> in_transaction_;
     bool is_reading_ = false;
+    bool has_unfinished_ = false;  ///< it is stopping, and has abandoned a record
+    core::Timer renewal_{env_.clock(), [this] { renew_locks(); }};
+    std::int64_t uncommitted_ = 0;  ///< records of a share group that ended since the last commit
 };
 
 }  // namespace brokerscope::sim

@@ -78,7 +78,7 @@ void ConsumingApplication::emit(const Job& job, std::int32_t worker) {
 void ConsumingApplication::end_transaction() {
     std::optional<core::TransactionOffsets> offsets;
     if (spec_.process.commit.when == scenario::Commit::When::in_transaction) {
-        const core::MemberIdentity member = consumer_.group_metadata();
+        const core::MemberIdentity member = consumer_->group_metadata();
         offsets = {.group_id = spec_.group(),
                    .generation = member.generation,
                    .member_id = member.member_id};
@@ -94,21 +94,21 @@ void ConsumingApplication::end_transaction() {
 void ConsumingApplication::on_aborted() {
     if (!spec_.process.rewinds) return;
     drop_queued();
-    for (const core::TopicPartition& partition : consumer_.assignment()) {
-        const auto from = committer_.first_unfinished(partition);
+    for (const core::TopicPartition& partition : consumer_->assignment()) {
+        const auto from = committer_->first_unfinished(partition);
         if (!from) continue;
-        committer_.forget({partition});
-        consumer_.seek(partition, *from);
+        committer_->forget({partition});
+        consumer_->seek(partition, *from);
     }
 }
 
 bool ConsumingApplication::awaits_output() const {
     using When = scenario::Commit::When;
     const scenario::Commit& commit = spec_.process.commit;
-    if (!emitter_) return false;
+    if (!emitter_ || share_) return false;
     return emitter_->is_between_transactions() ||
            ((commit.when == When::after || commit.when == When::in_transaction) &&
-            commit.every > 0 && emitter_->pending() >= committer_.until_due());
+            commit.every > 0 && emitter_->pending() >= committer_->until_due());
 }
 
 void ConsumingApplication::flush_if_idle() {

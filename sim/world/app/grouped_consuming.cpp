@@ -19,6 +19,7 @@ core::ConsumerCallbacks ConsumingApplication::callbacks() {
     core::ConsumerCallbacks callbacks{
         .on_available = [this] { run(); },
         .on_error = [this](const core::TopicPartition&, core::ErrorCode error) { stop(error); }};
+    callbacks.on_group_error = [this](core::ErrorCode error) { stop(error); };
     if (!in_group_) return callbacks;
     callbacks.ownership = {
         .on_assigned = [this](const core::PartitionList& partitions) { on_assigned(partitions); },
@@ -29,12 +30,13 @@ core::ConsumerCallbacks ConsumingApplication::callbacks() {
                 let_go(partitions);
                 done();
             }};
-    callbacks.on_group_error = [this](core::ErrorCode error) { stop(error); };
+
     return callbacks;
 }
 
 /// What Kafka's consumer throws ends the application.
 void ConsumingApplication::stop(core::ErrorCode error) {
+    if (share_) return give_up(error);
     if (std::exchange(stopped_, true)) return;
     env_.tracer().emit(trace::ApplicationStopped{error});
 }
@@ -97,25 +99,26 @@ void ConsumingApplication::commit_before_work(const std::vector<core::PolledReco
         return take_back(polled);
     }
     blocked_ = !spec_.process.commit.async;
-    committer_.commit(spec_.process.commit.async ? core::CommitMode::async : core::CommitMode::sync,
-                      [this, polled, stores](core::ErrorCode error) {
-                          held_ = blocked_ = false;
-                          // What is stored is the application's own, whoever reads it again.
-                          if (error != core::ErrorCode::none && !stores) take_back(polled);
-                          wake_workers();
-                          on_finished();
-                      });
+    committer_->commit(
+        spec_.process.commit.async ? core::CommitMode::async : core::CommitMode::sync,
+        [this, polled, stores](core::ErrorCode error) {
+            held_ = blocked_ = false;
+            // What is stored is the application's own, whoever reads it again.
+            if (error != core::ErrorCode::none && !stores) take_back(polled);
+            wake_workers();
+            on_finished();
+        });
 }
 
 void ConsumingApplication::take_back(const std::vector<core::PolledRecords>& polled) {
     drop_queued();
-    const core::PartitionList owned = consumer_.assignment();
+    const core::PartitionList owned = consumer_->assignment();
     std::map<core::TopicPartition, core::Offset> from;
     for (const core::PolledRecords& part : polled)
         from.try_emplace(part.partition, part.range.offset);
     for (const auto& [partition, offset] : from) {
-        committer_.forget({partition});
-        if (std::ranges::find(owned, partition) != owned.end()) consumer_.seek(partition, offset);
+        committer_->forget({partition});
+        if (std::ranges::find(owned, partition) != owned.end()) consumer_->seek(partition, offset);
     }
 }
 
@@ -123,24 +126,24 @@ void ConsumingApplication::commit_after_work() {
     told_ = true;
     const bool waits = !spec_.process.commit.async;
     blocked_ = waits;
-    committer_.commit(waits ? core::CommitMode::sync : core::CommitMode::async,
-                      [this, waits](core::ErrorCode) {
-                          if (!waits) return;
-                          blocked_ = false;
-                          wake_workers();  // a record set aside may have had its turn meanwhile
-                          on_finished();
-                      });
+    committer_->commit(waits ? core::CommitMode::sync : core::CommitMode::async,
+                       [this, waits](core::ErrorCode) {
+                           if (!waits) return;
+                           blocked_ = false;
+                           wake_workers();  // a record set aside may have had its turn meanwhile
+                           on_finished();
+                       });
 }
 
 void ConsumingApplication::commit_midway() {
     if (spec_.process.commit.async)
-        return committer_.commit(core::CommitMode::async, [](core::ErrorCode) {});
+        return committer_->commit(core::CommitMode::async, [](core::ErrorCode) {});
     if (blocked_) {
         commit_again_ = true;
         return;
     }
     blocked_ = true;
-    committer_.commit(core::CommitMode::sync, [this](core::ErrorCode) {
+    committer_->commit(core::CommitMode::sync, [this](core::ErrorCode) {
         blocked_ = false;
         if (std::exchange(commit_again_, false)) commit_midway();
         wake_workers();
@@ -158,7 +161,7 @@ void ConsumingApplication::on_commit_failed(core::ErrorCode error) {
 /// Commits the current progress, not the offsets that failed, so it cannot undo a later commit. The
 /// application polls in between, which lets a rebalance complete.
 void ConsumingApplication::retry_commit() {
-    if (!stopped_ && committer_.has_news()) commit_midway();
+    if (!stopped_ && committer_->has_news()) commit_midway();
 }
 
 void ConsumingApplication::seek(const core::PartitionList& partitions) {
@@ -166,9 +169,9 @@ void ConsumingApplication::seek(const core::PartitionList& partitions) {
     const core::Duration ahead = spec_.seek->time - env_.clock().now();
     const core::WallTime time{env_.clock().wall().value + ahead.ns / 1'000'000};
     for (const core::TopicPartition& partition : partitions) switch (spec_.seek->to) {
-            case scenario::Seek::To::beginning: consumer_.seek_to_beginning(partition); break;
-            case scenario::Seek::To::end: consumer_.seek_to_end(partition); break;
-            case scenario::Seek::To::time: consumer_.seek_to_time(partition, time); break;
+            case scenario::Seek::To::beginning: consumer_->seek_to_beginning(partition); break;
+            case scenario::Seek::To::end: consumer_->seek_to_end(partition); break;
+            case scenario::Seek::To::time: consumer_->seek_to_time(partition, time); break;
         }
 }
 
@@ -176,23 +179,23 @@ void ConsumingApplication::on_assigned(const core::PartitionList& partitions) {
     seek(partitions);
     if (sink_ == nullptr || spec_.process.commit.when != When::with_output) return;
     for (const core::TopicPartition& partition : partitions)
-        if (const auto position = sink_->position(partition)) consumer_.seek(partition, *position);
+        if (const auto position = sink_->position(partition)) consumer_->seek(partition, *position);
 }
 
 /// Between two polls nothing is in work, unless it was handed over; what is done and not committed
 /// yet is committed now, and this answer is awaited however the others are.
 void ConsumingApplication::on_revoked(const core::PartitionList& partitions, core::Done done) {
-    const bool tells = commits() && spec_.process.commits_on_revoke && committer_.has_news();
+    const bool tells = commits() && spec_.process.commits_on_revoke && committer_->has_news();
     const auto end = [this, partitions, done = std::move(done)](core::ErrorCode) {
         let_go(partitions);
         done();
     };
     if (!tells) return end(core::ErrorCode::none);
-    committer_.commit(core::CommitMode::sync, end);
+    committer_->commit(core::CommitMode::sync, end);
 }
 
 void ConsumingApplication::let_go(const core::PartitionList& partitions) {
-    committer_.forget(partitions);
+    committer_->forget(partitions);
     // Stored records are committed, so the next owner will not read them.
     if (spec_.process.commit.when == When::stored && sink_ != nullptr) return;
     parking_.drop_if([&](const Job& job) {
@@ -206,7 +209,7 @@ void ConsumingApplication::close() {
         left_ = true;
         std::exchange(closing_, nullptr)();
     };
-    consumer_.close([this, end] { close_output(end); });
+    source_->close([this, end] { close_output(end); });
 }
 
 }  // namespace brokerscope::sim

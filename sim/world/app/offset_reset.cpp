@@ -1,4 +1,5 @@
 #include "sim/world/app/offset_reset.h"
+#include "core/protocol/share_offsets.h"
 
 #include <algorithm>
 
@@ -98,7 +99,24 @@ void OffsetReset::on_offset(const core::Answer<core::ListOffsetsResponse>& answe
     go_on();
 }
 
+void OffsetReset::alter_start_offsets() {
+    core::AlterShareGroupOffsetsRequest request{order_.group, {{order_.topic}}};
+    for (std::size_t i = 0; i < answers_.size() / questions_.size(); ++i)
+        request.topics.front().partitions.push_back(
+            {static_cast<std::int32_t>(i), target(i).value});
+    waiting_ = true;
+    coordinator_.send<core::AlterShareGroupOffsetsRequest>(
+        std::move(request), [this](const auto& response) {
+            waiting_ = false;
+            if (response && !core::is_retriable(response->error_code))
+                return finish(response->error_code);
+            try_again();
+            coordinator_.forget();
+        });
+}
+
 void OffsetReset::commit() {
+    if (is_share_group_) return alter_start_offsets();
     core::OffsetCommitRequest request{.group_id = order_.group};
     auto& topic = request.topics.emplace_back();
     topic.name = order_.topic;

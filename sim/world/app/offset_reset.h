@@ -30,6 +30,8 @@ public:
     void on_connected(core::ConnectionId connection) override;
     void on_frame(core::ConnectionId connection, const core::Frame& frame) override;
     void on_closed(core::ConnectionId connection, core::CloseReason reason) override;
+    /// Before `start`.
+    void set_share_group(bool is_share) { is_share_group_ = is_share; }
 
 private:
     /// What is asked of each partition, as timestamps of ListOffsets.
@@ -39,6 +41,7 @@ private:
     void look_up(std::int32_t partition, std::int64_t timestamp);
     void on_offset(const core::Answer<core::ListOffsetsResponse>& answer);
     void commit();
+    void alter_start_offsets();
     void on_committed(const core::Answer<core::OffsetCommitResponse>& answer);
     void try_again();
     void finish(core::ErrorCode error);
@@ -51,7 +54,8 @@ private:
     core::CoordinatorClient coordinator_;
     std::vector<std::int64_t> questions_;
     std::vector<core::Offset> answers_;  ///< to all questions of partition 0, then of 1 …
-    bool waiting_ = false;               ///< for an answer
+    bool is_share_group_ = false;
+    bool waiting_ = false;  ///< for an answer
     core::Instant give_up_at_;
     core::Timer again_;
 };

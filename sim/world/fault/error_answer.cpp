@@ -431,6 +431,21 @@ void put(AlterUserScramCredentialsResponse& response, ErrorCode error) {
     put_in_each(response.results, error);
 }
 
+void put(ShareGroupDescribeResponse& response, ErrorCode error) {
+    put_in_each(response.groups, error);
+}
+void put(DescribeShareGroupOffsetsResponse& response, ErrorCode error) {
+    put_in_each(response.groups, error);
+}
+void put(ShareFetchResponse& response, ErrorCode error) { response = {.error_code = error}; }
+/// A share coordinator's responses.
+template <class Response>
+    requires std::same_as<decltype(Response::results),
+                          std::vector<ShareTopic<typename Response::Partition>>>
+void put(Response& response, ErrorCode error) {
+    if (response.results.empty()) add_partition(response.results, {}, {});
+    put_in_partitions(response.results, error);
+}
 /// The rest have one error for the whole.
 template <class Response>
 void put(Response& response, ErrorCode error) {

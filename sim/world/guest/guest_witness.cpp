@@ -10,6 +10,8 @@
 #include "core/protocol/offset_commit.h"
 #include "core/protocol/produce.h"
 #include "core/protocol/repeated_partitions.h"
+#include "core/protocol/share_fetch.h"
+#include "core/protocol/share_group.h"
 #include "core/protocol/txn_offset_commit.h"
 #include "core/record/control.h"
 #include "core/record/record.h"
@@ -57,6 +59,10 @@ bool GuestWitness::on_request(GuestLink link, trace::Name broker, const core::Sh
             return false;
         case ApiKey::fetch: return on_fetch(link, frame, *header);
         case ApiKey::heartbeat: return true;
+        case ApiKey::share_fetch: return readings_[link].brought_nothing;
+        case ApiKey::share_group_heartbeat:
+            note_group<core::ShareGroupHeartbeatRequest>(frame, *header);
+            return false;
         case ApiKey::find_coordinator:
         case ApiKey::init_producer_id: note_transaction(frame, *header); return false;
         case ApiKey::txn_offset_commit: on_offsets(frame, *header); return false;
@@ -84,6 +90,7 @@ void GuestWitness::note_group(const core::SharedBytes& frame,
             std::exchange(memory_.on_second_group, {})(body->group_id);
     } else if (memory_.read_topics.empty()) {
         memory_.group = body->group_id;
+        memory_.is_share = Request::api == ApiKey::share_group_heartbeat;
         memory_.on_group(memory_.group);
     }
 }
@@ -193,7 +200,8 @@ bool GuestWitness::on_fetch(GuestLink link, const core::SharedBytes& frame,
             const trace::Partition name = partition(topic.topic, topic.topic_id, asked.partition);
             // No producer has sent what lies there.
             if (name.topic != of_groups &&
-                memory_.topic_order.at(name.topic).second != core::transaction_state_topic)
+                memory_.topic_order.at(name.topic).second != core::transaction_state_topic &&
+                memory_.topic_order.at(name.topic).second != core::share_state_topic)
                 reading.positions[name] = core::Offset{asked.fetch_offset};
         }
     std::vector<trace::Partition> moved;
@@ -233,6 +241,7 @@ void GuestWitness::on_answer(GuestLink link, const core::FrameInfo& info,
                                            response->body.error_code);
                 }
             return;
+        case ApiKey::share_fetch: on_share_fetched(link, info.version, frame); return;
         case ApiKey::metadata: on_metadata(info.version, frame); return;
         default: return;
     }
@@ -293,7 +302,6 @@ void GuestWitness::on_records(trace::Partition partition, core::Offset from,
                               core::BytesView records, Aborted aborted) {
     move_to(partition, from);  // another consumer of this name may have read meanwhile
     core::BatchIterator batches(records);
-    core::Bytes scratch;
     std::set<core::ProducerId> aborting;
     while (const auto batch = batches.next()) {
         if (batch->last_offset() < from) continue;
@@ -308,36 +316,63 @@ void GuestWitness::on_records(trace::Partition partition, core::Offset from,
                                                  batch->next_offset()});
             continue;
         }
-        trace::RecordPolled row{.partition = partition,
-                                .batch_offset = batch->base_offset(),
-                                .content = core::content_hash(*batch),
-                                .epoch = batch->leader_epoch()};
-        const auto tell = [&](core::Offset first, std::int32_t count) {
-            if (count == 0) return;
-            row.offset = first;
-            row.count = count;
-            row.index = static_cast<std::int32_t>(first - row.batch_offset);
-            env_.tracer().emit(row);
-        };
-        if (batch->record_count() ==
-            batch->last_offset_delta() + 1) {  // nothing was compacted away
-            const core::Offset first = std::max(from, batch->base_offset());
-            tell(first, static_cast<std::int32_t>(batch->next_offset() - first));
-            continue;
-        }
-        core::Offset first = from;
-        std::int32_t count = 0;
-        if (!batch->check()) continue;
-        (void)core::for_each_record(*batch, scratch, [&](const core::RecordView& record) {
-            if (record.offset < from) return;
-            if (first + count != record.offset) {
-                tell(first, std::exchange(count, 0));
-                first = record.offset;
-            }
-            ++count;
-        });
-        tell(first, count);
+        report_polled(partition, *batch, from, batch->next_offset());
     }
+}
+
+void GuestWitness::report_polled(trace::Partition partition, const core::BatchView& batch,
+                                 core::Offset from, core::Offset end) {
+    trace::RecordPolled row{.partition = partition,
+                            .batch_offset = batch.base_offset(),
+                            .content = core::content_hash(batch),
+                            .epoch = batch.leader_epoch()};
+    const auto tell = [&](core::Offset first, std::int32_t count) {
+        if (count == 0) return;
+        row.offset = first;
+        row.count = count;
+        row.index = static_cast<std::int32_t>(first - row.batch_offset);
+        env_.tracer().emit(row);
+    };
+    if (batch.record_count() == batch.last_offset_delta() + 1) {  // nothing was compacted away
+        const core::Offset first = std::max(from, batch.base_offset());
+        tell(first, static_cast<std::int32_t>(end - first));
+        return;
+    }
+    core::Offset first = from;
+    std::int32_t count = 0;
+    if (!batch.check()) return;
+    core::Bytes scratch;
+    (void)core::for_each_record(batch, scratch, [&](const core::RecordView& record) {
+        if (record.offset < from || record.offset >= end) return;
+        if (first + count != record.offset) {
+            tell(first, std::exchange(count, 0));
+            first = record.offset;
+        }
+        ++count;
+    });
+    tell(first, count);
+}
+
+void GuestWitness::on_share_fetched(GuestLink link, std::int16_t version,
+                                    const core::SharedBytes& frame) {
+    const auto response = core::decode_response<core::ShareFetchResponse>(frame, version);
+    readings_[link].brought_nothing = response && response->body.responses.empty();
+    if (!response || !memory_.is_share) return;
+    for (const auto& [topic, results] : response->body.responses)
+        for (const auto& result : results) {
+            if (result.error_code != ErrorCode::none) continue;
+            const trace::Partition name = partition("", topic, result.partition_index);
+            memory_.read_topics.insert(name.topic);
+            core::BatchIterator batches(result.records.view());
+            while (const auto batch = batches.next())
+                for (const core::AcquiredRecords& range : result.acquired_records) {
+                    const core::Offset from =
+                        std::max(core::Offset{range.first_offset}, batch->base_offset());
+                    const core::Offset end =
+                        std::min(core::Offset{range.last_offset + 1}, batch->next_offset());
+                    if (from < end && !batch->is_control()) report_polled(name, *batch, from, end);
+                }
+        }
 }
 
 void GuestWitness::on_metadata(std::int16_t version, const core::SharedBytes& frame) {

@@ -59,6 +59,7 @@ struct GuestMemory {
     /// Orders the topics that it has named: the declared ones, then the others by name. The numbers
     /// of their names differ between a served run and its replay.
     std::map<core::trace::Name, std::pair<std::ptrdiff_t, std::string>> topic_order;
+    bool is_share = false;  ///< `group` is a share group
 };
 
 class GuestWitness {
@@ -105,6 +106,10 @@ private:
     void move_to(core::trace::Partition partition, core::Offset from);
     void on_records(core::trace::Partition partition, core::Offset from, core::BytesView records,
                     Aborted aborted);
+    void on_share_fetched(GuestLink link, std::int16_t version, const core::SharedBytes& frame);
+    /// The batch's records in [from, end) have reached the program.
+    void report_polled(core::trace::Partition partition, const core::BatchView& batch,
+                       core::Offset from, core::Offset end);
     void on_metadata(std::int16_t version, const core::SharedBytes& frame);
     core::trace::Partition partition(const std::string& name, const core::Uuid& id,
                                      std::int32_t index);

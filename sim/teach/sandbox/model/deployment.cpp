@@ -54,11 +54,13 @@ bool restarts_consumers(const Settings& before, const Settings& after) {
 }
 
 /// The filter for the next message of the node that carries records or offsets.
-std::string dropped_message(const Strike& strike) {
+std::string dropped_message(const Strike& strike, bool is_share) {
     const bool is_request = strike.fault == Fault::drop_request;
     const bool is_broker = strike.node.starts_with("broker");
     return fmt::format("{{api: {}, kind: {}, {}: {}}}",
-                       strike.node.starts_with("consumer") ? "OffsetCommit" : "Produce",
+                       is_share                              ? "ShareAcknowledge"
+                       : strike.node.starts_with("consumer") ? "OffsetCommit"
+                                                             : "Produce",
                        is_request ? "request" : "response", is_request == is_broker ? "to" : "from",
                        strike.node);
 }
@@ -177,6 +179,11 @@ const Topic* Deployment::topic_of_producer(std::string_view node) const {
     return nullptr;
 }
 
+bool Deployment::is_share_consumer(std::string_view node) const {
+    const auto client = std::ranges::find(clients_, node, &DeclaredClient::node);
+    return client != clients_.end() && share_groups_.contains(client->group);
+}
+
 bool Deployment::is_node(std::string_view node) const {
     if (const int number = number_of(node); node == broker_name(number))
         return number >= 1 && number <= brokers_;
@@ -267,6 +274,7 @@ void Deployment::add_group(Topic& topic, int consumers, core::Duration delay) {
     ++groups_made_;
     Group& group =
         topic.groups.emplace_back(Group{groups_made_, fmt::format("group-{}", groups_made_), {}});
+    if (topic.settings.is_share_group(topic.groups.size() - 1)) share_groups_.insert(group.name);
     for (int i = 0; i < consumers; ++i)
         deploy(group.consumers.emplace_back(Client{++consumers_made_}), topic, &group, delay);
 }
@@ -274,6 +282,7 @@ void Deployment::add_group(Topic& topic, int consumers, core::Duration delay) {
 void Deployment::add_topic(const TopicSetup& setup) {
     const std::string name = topic_name(topics_made_++);
     Topic& topic = topics_.emplace_back(Topic{name, 1, name, setup.settings, {}, {}});
+    topic.settings.share_groups %= 1 << setup.groups.size();
     const bool is_later = now_ > core::Instant{};
     if (is_later) create(topic);
     const core::Duration delay = is_later ? creation_delay : core::Duration{};
@@ -309,6 +318,7 @@ void Deployment::carry_out(const Resize& resize) {
     if (resize.of == Of::topics) {
         if (resize.grows) {
             TopicSetup setup{resize.settings};
+            setup.settings.share_groups = 0;
             int& replicas = setup.settings.replication_factor;
             replicas = std::min(replicas, brokers_);
             return add_topic(setup);
@@ -323,6 +333,8 @@ void Deployment::carry_out(const Resize& resize) {
     if (resize.of == Of::groups) {
         if (resize.grows) return add_group(topic, 1, {});
         retire_all(topic.groups[resize.group].consumers);
+        int& bits = topic.settings.share_groups;
+        bits = bits % (1 << resize.group) + (bits >> (resize.group + 1) << resize.group);
         topic.groups.erase(topic.groups.begin() + static_cast<std::ptrdiff_t>(resize.group));
         return;
     }
@@ -339,6 +351,7 @@ void Deployment::carry_out(const Resize& resize) {
 void Deployment::carry_out(const Configure& change) {
     Topic& topic = topics_[change.topic];
     const Settings before = std::exchange(topic.settings, change.settings);
+    topic.settings.share_groups = before.share_groups;
     const Settings& after = topic.settings;
     if (needs_new_topic(before, after)) {
         add_fault("delete-topic: " + topic.name);
@@ -375,7 +388,7 @@ void Deployment::carry_out(const Send& send) {
 
 void Deployment::carry_out(const Strike& strike) {
     if (strike.fault == Fault::drop_request || strike.fault == Fault::drop_response) {
-        const std::string message = dropped_message(strike);
+        const std::string message = dropped_message(strike, is_share_consumer(strike.node));
         add_fault("lose: " + message, fmt::format("until: {{message.lost: {}}}", message));
         return;
     }

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -93,8 +94,10 @@ public:
     int revision() const { return revision_; }
     /// A scenario file whose producers stop at `end`.
     std::string scenario_text(core::Instant end) const;
+    bool is_share_consumer(std::string_view node) const;
 
 private:
+    std::string share_groups_text() const;
     struct Lasting {
         Fault fault;
         std::string id;
@@ -134,6 +137,7 @@ private:
     std::vector<Topic> topics_;
     std::vector<Topic> initial_topics_;
     std::vector<Topic> deleted_topics_;
+    std::set<std::string> share_groups_;
     std::vector<DeclaredClient> clients_;
     std::vector<std::string> faults_;
     std::multimap<std::string, Lasting, std::less<>> lasting_;  ///< by node

@@ -129,6 +129,14 @@ std::optional<Refusal> Sandbox::perform(const Command& command) {
         replace(std::move(fresh), opening, opening);
         return std::nullopt;
     }
+    if (const auto* change = std::get_if<Configure>(&command);
+        change != nullptr && change->settings.share_groups !=
+                                 deployment_.topics()[change->topic].settings.share_groups) {
+        Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
+        fresh.start.topics[change->topic].settings = change->settings;
+        replace(std::move(fresh), opening, opening);
+        return std::nullopt;
+    }
     remember();
     constexpr std::int64_t tick = core::milliseconds(1).ns;
     const Step step{core::Instant{(state_.now.ns / tick + 1) * tick}, planned(command)};

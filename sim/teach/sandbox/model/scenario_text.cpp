@@ -44,6 +44,14 @@ std::string consumer_text(const DeclaredClient& client) {
                                        : "auto");
 }
 
+std::string share_consumer_text(const DeclaredClient& client) {
+    return fmt::format(
+        "    share-consumer: {{group.id: {0}, metadata.max.age.ms: 3s, request.timeout.ms: 10s}}\n"
+        "    subscribe: [{1}]\n"
+        "    process: {{takes: 350ms, effect: work-of-{0}, commit: after}}\n",
+        client.group, client.topic);
+}
+
 /// An election on the slow network would take too long. Brokers reach them as they reach clients.
 std::string controller_links(int controllers) {
     std::string links;
@@ -58,6 +66,21 @@ std::string controller_links(int controllers) {
 }
 
 }  // namespace
+
+/// Continues `cluster.config`.
+std::string Deployment::share_groups_text() const {
+    if (share_groups_.empty()) return "";
+    std::string text =
+        "    share.coordinator.state.topic.num.partitions: 3\n"
+        "    share.coordinator.state.topic.min.isr: 1\n";
+    for (const char* setting :
+         {"heartbeat.interval.ms: 1s", "session.timeout.ms: 8s", "record.lock.duration.ms: 6s"})
+        text += fmt::format("    group.share.{0}\n    group.share.min.{0}\n", setting);
+    text += "  version: \"4.2\"\n  groups:\n";
+    for (const std::string& group : share_groups_)
+        text += fmt::format("    {}: {{share.auto.offset.reset: earliest}}\n", group);
+    return text;
+}
 
 std::string Deployment::scenario_text(core::Instant end) const {
     std::string text = fmt::format(
@@ -74,8 +97,8 @@ std::string Deployment::scenario_text(core::Instant end) const {
         "    replica.lag.time.max.ms: 10s\n"
         "    group.initial.rebalance.delay.ms: 0\n"
         "    offsets.topic.num.partitions: {}\n"
-        "  brokers:\n",
-        seed_, time_text(end), offsets_partitions);
+        "{}  brokers:\n",
+        seed_, time_text(end), offsets_partitions, share_groups_text());
     std::string links;
     for (int number = 1; const core::Instant start : broker_starts_) {
         text += fmt::format("    - {{id: {}, rack: a{}}}\n", number,
@@ -100,7 +123,9 @@ std::string Deployment::scenario_text(core::Instant end) const {
         text += fmt::format("  {}:\n", client.node);
         if (client.start > core::Instant{})
             text += fmt::format("    start: {}\n", time_text(client.start));
-        text += client.group.empty() ? producer_text(client, end) : consumer_text(client);
+        text += client.group.empty()                   ? producer_text(client, end)
+                : share_groups_.contains(client.group) ? share_consumer_text(client)
+                                                       : consumer_text(client);
     }
     if (!faults_.empty()) text += "faults:\n";
     for (const std::string& fault : faults_) text += fmt::format("  - {}\n", fault);

@@ -46,6 +46,11 @@ struct Settings {
     bool idempotence = false;
     CommitMode commit = CommitMode::after;
     bool sends_by_hand = false;  ///< otherwise, each producer also sends a record every second
+    /// One bit for each of the topic's groups. A script has share groups only from its start,
+    /// because they need another version of Kafka.
+    int share_groups = 0;
+
+    bool is_share_group(std::size_t place) const { return (share_groups >> place & 1) != 0; }
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 

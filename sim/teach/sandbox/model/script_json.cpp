@@ -15,8 +15,9 @@ namespace {
 
 using Json = nlohmann::json;
 
-/// Version 1 has no reassignments and no sending by hand. Links of release 0.2.0 do not state it.
-constexpr int script_version = 2;
+/// Version 2 has no share groups, and 1 also no reassignments and no sending by hand. Links of
+/// release 0.2.0 do not state it.
+constexpr int script_version = 3;
 
 // In the order of the enumerators.
 constexpr std::array<std::string_view, 3> commit_words{"auto", "before", "after"};
@@ -29,7 +30,7 @@ Json json_of(const Settings& settings) {
     return {settings.partitions,          settings.replication_factor,
             settings.min_insync_replicas, acks_words[std::to_underlying(settings.acks)],
             settings.idempotence,         commit_words[std::to_underlying(settings.commit)],
-            settings.sends_by_hand};
+            settings.sends_by_hand,       settings.share_groups};
 }
 
 Json json_of(const Step& step) {
@@ -102,13 +103,15 @@ private:
     }
 
     Settings settings(const Json& json) {
-        Settings read{.partitions = count(json.at(0), 1, partitions_max),
-                      .replication_factor = count(json.at(1), 1, replicas_max),
-                      .min_insync_replicas = count(json.at(2), 1, replicas_max),
-                      .acks = word<Acks>(json.at(3), acks_words),
-                      .idempotence = json.at(4),
-                      .commit = word<CommitMode>(json.at(5), commit_words),
-                      .sends_by_hand = json.size() > 6 && json.at(6).get<bool>()};
+        Settings read{
+            .partitions = count(json.at(0), 1, partitions_max),
+            .replication_factor = count(json.at(1), 1, replicas_max),
+            .min_insync_replicas = count(json.at(2), 1, replicas_max),
+            .acks = word<Acks>(json.at(3), acks_words),
+            .idempotence = json.at(4),
+            .commit = word<CommitMode>(json.at(5), commit_words),
+            .sends_by_hand = json.size() > 6 && json.at(6).get<bool>(),
+            .share_groups = json.size() > 7 ? count(json.at(7), 0, (1 << groups_max) - 1) : 0};
         is_valid_ &= !read.idempotence || read.acks == Acks::all;
         return read;
     }

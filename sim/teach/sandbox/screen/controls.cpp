@@ -7,7 +7,7 @@ namespace brokerscope::sim::sandbox {
 namespace {
 
 /// Idempotence requires acks=all, so each of the two may change the other.
-bool change(Settings& settings, std::string_view name, std::string_view value) {
+bool change(Settings& settings, std::size_t group, std::string_view name, std::string_view value) {
     const int step = value == "+" ? 1 : -1;
     if (name == "acks") {
         settings.acks = value == "all" ? Acks::all : value == "1" ? Acks::leader : Acks::none;
@@ -19,6 +19,9 @@ bool change(Settings& settings, std::string_view name, std::string_view value) {
         settings.commit = value == "after"    ? CommitMode::after
                           : value == "before" ? CommitMode::before
                                               : CommitMode::automatic;
+    } else if (name == "group-type") {
+        if (settings.is_share_group(group) != (value == "share"))
+            settings.share_groups ^= 1 << group;
     } else if (name == "sending") {
         settings.sends_by_hand = value == "by-hand";
     } else if (name == "partitions") {
@@ -55,7 +58,8 @@ std::optional<Command> command_of(std::string_view control, const Deployment& de
     const Topic& topic = deployment.topics()[place];
     if (name == "send") return Send{std::string(value), state.key, state.value};
     if (name == "restart") return Restart{std::string(value)};
-    if (Settings settings = topic.settings; change(settings, name, value))
+    if (Settings settings = topic.settings;
+        change(settings, chosen_group(topic, state), name, value))
         return Configure{place, settings};
     constexpr std::array<std::string_view, 6> things{"brokers", "topics",    "producers",
                                                      "groups",  "consumers", "controllers"};

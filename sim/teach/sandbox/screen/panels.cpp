@@ -15,6 +15,7 @@ std::vector<Setting> first_settings(const Pad& pad) {
     const Settings& now = pad.topic.settings;
     const Group& group = pad.topic.groups[chosen_group(pad.topic, pad.state)];
     return {
+
         {"sending",
          pad.say("Send records", "发送方式"),
          now.sends_by_hand ? 1 : 0,
@@ -33,9 +34,14 @@ std::vector<Setting> first_settings(const Pad& pad) {
 std::vector<Setting> further_settings(const Pad& pad) {
     const Settings& now = pad.topic.settings;
     const std::vector<Choice> toggle{{"off", pad.say("off", "关")}, {"on", pad.say("on", "开")}};
-    return {
+    const bool is_share = now.is_share_group(chosen_group(pad.topic, pad.state));
+    std::vector<Setting> all{
         {"idempotence", pad.say("Idempotence", "幂等"), now.idempotence ? 1 : 0, toggle},
         {"replicas", pad.say("Replication factor", "副本数"), now.replication_factor},
+        {"group-type",
+         pad.say("Group type", "组类型"),
+         is_share ? 1 : 0,
+         {{"consumer", pad.say("consumer", "消费者组")}, {"share", pad.say("share", "共享组")}}},
         {"commit",
          pad.say("Commit offsets", "提交偏移量"),
          static_cast<int>(now.commit),
@@ -45,6 +51,8 @@ std::vector<Setting> further_settings(const Pad& pad) {
         {"watermarks", pad.say("Show watermarks", "显示水位"),
          pad.source.shows(stage::Layer::watermarks) ? 1 : 0, toggle, true},
     };
+    if (is_share) std::erase_if(all, [](const Setting& one) { return one.id == "commit"; });
+    return all;
 }
 
 std::vector<Button> first_tools(const Pad& pad, bool with_icons) {

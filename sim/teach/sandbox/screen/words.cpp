@@ -164,6 +164,11 @@ std::string Words::effect(const Command& command, const Settings& before) const 
             return say(
                 "The producers restart, and send only when you click. Reset empties the logs.",
                 "生产者重启，之后只在你点击时发送。重置可以清空日志。");
+        if (after.share_groups != before.share_groups)
+            return say(
+                "A group cannot change its type, so the cluster starts over. A share group needs "
+                "Kafka 4.2.",
+                "组不能改变类型，所以集群重新开始。共享组需要 Kafka 4.2。");
         if (after.commit != before.commit)
             return say("The consumers restart with the new commit mode.",
                        "消费者以新的提交方式重启。");
@@ -182,7 +187,11 @@ std::string Words::effect(const Command& command, const Settings& before) const 
     if (strike->fault != Fault::drop_request && strike->fault != Fault::drop_response)
         return say("This lasts until you use Restart on {}.", "故障持续到你重启 {} 为止。",
                    strike->node);
-    const char* api = strike->node.starts_with("consumer") ? "OffsetCommit" : "Produce";
+    const std::string api =
+        strike->node.starts_with("consumer")
+            ? (before.share_groups != 0 ? say("commit or acknowledgment", "提交或确认")
+                                        : "OffsetCommit")
+            : "Produce";
     return strike->fault == Fault::drop_request
                ? say("The next {} request of {} will be dropped.",
                      "{1} 的下一个 {0} 请求会被丢弃。", api, strike->node)
