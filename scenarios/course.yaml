@@ -53,6 +53,10 @@ modules:
     title: {en: Use cases, zh: 用在哪里}
     question: {en: "What do you gain by putting a queue between two services?", zh: 中间放一个队列，好在哪里？}
     lessons: [one-more-reader, the-rush, clear-the-backlog, the-full-buffer, the-poison, try-again-later]
+  - id: queues
+    title: {en: "Share groups", zh: "共享组"}
+    question: {en: "What changes when a topic is read as a queue?", zh: "把主题当作队列来读，有什么不同？"}
+    lessons: [share-groups, share-lock-expiry, share-delivery-limit]
   - id: judging
     title: {en: Test your own application, zh: 测试你的程序}
     question: {en: "Does your application lose or duplicate records?", zh: 那你自己的程序呢？会丢吗，会重复吗？}

@@ -313,6 +313,21 @@
   zh_term: "max.poll.interval.ms（两次 poll 的最长间隔）"
   en_text: "The maximum time between two calls to poll(). A consumer that takes longer leaves the group."
   zh_text: "消费者两次 poll 之间允许的最长时间，超过就会被移出组。"
+- term: share-group
+  en: "share group"
+  zh_term: "共享组"
+  en_text: "A group whose members can read the same partition, and acknowledge each record separately. Since Kafka 4.2."
+  zh_text: "成员可以读同一个分区、逐条确认消息的组。Kafka 4.2 起提供。"
+- term: acquisition-lock
+  en: "acquisition lock"
+  zh_term: "获取锁"
+  en_text: "Reserves a record for one member of a share group, until it acknowledges the record or the lock expires."
+  zh_text: "把一条消息保留给共享组的一个成员，直到它确认消息或者锁过期。"
+- term: delivery-count
+  en: "delivery count"
+  zh_term: "投递次数"
+  en_text: "How often a share group has delivered a record. At the limit, five by default, a record that is not accepted is archived."
+  zh_text: "共享组投递一条消息的次数。达到上限（默认五次）仍未被确认的消息会被归档。"
 - term: static-membership
   en: "static membership"
   zh_term: "静态成员"
