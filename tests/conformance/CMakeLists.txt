@@ -38,7 +38,15 @@ add_test(NAME conformance.served-transactions
 add_test(NAME conformance.librdkafka
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/librdkafka_errors.py
             $<TARGET_FILE:brokerscope>)
-set_tests_properties(conformance.requests conformance.requests.later
+set(share_clients ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/share_clients_test.py
+    $<TARGET_FILE:brokerscope>)
+add_test(NAME conformance.share-consumer COMMAND ${share_clients} Consumer)
+add_test(NAME conformance.share-tools COMMAND ${share_clients} Slow)
+set_tests_properties(conformance.share-tools PROPERTIES LABELS sweep TIMEOUT 900)
+# Both write the manifest of the same jars.
+set_tests_properties(conformance.share-consumer conformance.requests.later PROPERTIES
+                     RESOURCE_LOCK later-jars)
+set_tests_properties(conformance.share-consumer conformance.requests conformance.requests.later
                      conformance.served-transactions conformance.librdkafka
                      conformance.scenario.clear-elr PROPERTIES
                      LABELS "compat;waits" TIMEOUT 600 FIXTURES_REQUIRED clients)

@@ -49,6 +49,11 @@ class Admin:
         await self.stage.wait_for(lambda: self.stage.responds(self.stage.quorum.active))
         return await self.ask(self.stage.quorum.active, name, **body)
 
+    async def configure_group(self, group: str, settings: dict[str, Any]) -> None:
+        configs = [{"Name": key, "Value": value} for key, value in kafka_settings(settings).items()]
+        resource = {"ResourceType": 32, "ResourceName": group, "Configs": configs}
+        await self.ask_controller("IncrementalAlterConfigs", Resources=[resource])
+
     async def create_topic(self, name: str, spec: dict[str, Any]) -> int:
         """Returns the error code."""
         topic = new_topic(name, spec.get("replicas", []), kafka_settings(spec.get("config", {})))

@@ -87,7 +87,7 @@ class Client(Node):
 
     async def launch(self) -> None:
         triggers = sorted(self.stage.watched)
-        if "consumer" in self.spec:
+        for side in self.spec.keys() & {"consumer", "share-consumer"}:
             spec = {
                 key: self.spec[key] for key in self.spec.keys() & {"subscribe", "assign", "seek"}
             }
@@ -95,9 +95,7 @@ class Client(Node):
                 spec["process"] = self.process()
             if "emit" in spec.get("process", {}):
                 spec |= {"output": self.settings("producer"), "emitted": self.emitted}
-            await self.add_guest(
-                "consumer", settings=self.settings("consumer"), triggers=triggers, **spec
-            )
+            await self.add_guest(side, settings=self.settings(side), triggers=triggers, **spec)
         if "send" in self.spec:
             spec = {}
             if "close.timeout" in self.spec:
@@ -121,6 +119,8 @@ class Client(Node):
         for fails in process.get("fails", []):
             if "until" in fails:
                 fails["until"] = self.stage.wall_clock_ms(seconds(fails["until"]))
+        if "renew" in process:
+            process["renew"] = milliseconds(process["renew"])
         if commit := process.get("commit"):
             commit["every"] = {"poll": 0, "record": 1}.get(commit["every"], commit["every"])
         return process

@@ -26,6 +26,7 @@ ECONOMY = {
     "log.cleaner.dedupe.buffer.size": 1 << 21,
     "log.cleaner.io.buffer.size": 1 << 16,
     "offsets.topic.num.partitions": 3,
+    "share.coordinator.state.topic.num.partitions": 3,
     "transaction.state.log.num.partitions": 3,
     "metadata.max.idle.interval.ms": 0,
     "metric.reporters": "",

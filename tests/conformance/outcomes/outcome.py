@@ -54,7 +54,7 @@ def topics_with_known_leaders(plan: Plan) -> set[str]:
 def outcome_of(plan: Plan, events: Iterable[Event]) -> Outcome:
     """Members of a group are interchangeable, so what they consume counts for the group."""
     scopes = {
-        node: client.get("consumer", {}).get("group.id", node)
+        node: client.get("consumer", client.get("share-consumer", {})).get("group.id", node)
         for family, client in plan["clients"].items()
         for node in instances(plan, family)
     }

@@ -48,8 +48,8 @@ ACTIONS = {
 }
 ANSWERED = {"Produce", "OffsetCommit", "Heartbeat", "JoinGroup", "SyncGroup"}
 CLIENT_KEYS = {"instances", "start", "producer", "consumer", "send", "subscribe", "assign", "seek"}
-CLIENT_KEYS |= {"process", "on.failure", "on.restart", "close.timeout"}
-PROCESS_KEYS = {"takes", "threads", "fails", "on.error", "effect", "commit", "on.revoke"}
+CLIENT_KEYS |= {"process", "on.failure", "on.restart", "close.timeout", "share-consumer"}
+PROCESS_KEYS = {"takes", "threads", "fails", "on.error", "effect", "commit", "on.revoke", "renew"}
 OUTPUT_KEYS = {"emit", "abort", "on.abort"}
 COMMIT_KEYS = {"when", "every", "async", "offset", "upto", "rescan"}
 
@@ -91,12 +91,17 @@ def in_client(client: dict[str, Any]) -> Iterator[str]:
         {
             "on.failure": ("alarm", "ignore", "resend"),
             "on.restart": ("next", "resend"),
-            "on.error": ("retry", "skip"),
+            "on.error": ("retry", "skip", "release", "reject"),
             "seek": ("beginning", "end"),
             "by": ("record",),
             "when": ("auto", "after", "before", "never", "in-transaction"),
         },
     )
+    if "share-consumer" in client:
+        plain: dict[str, tuple[Any, ...]] = {"count": (1,), "every": ("poll",), "async": (False,)}
+        yield from other_values(process.get("threads", {}) | commit, plain)
+        if "fails" in process:
+            yield from other_values(process, {"on.error": ("release", "reject")})
     if not all(is_time(takes["is"]) for takes in process.get("takes", [])):
         yield "a random time"
 
@@ -153,7 +158,7 @@ def in_fault(fault: dict[str, Any], clients: dict[str, Any]) -> Iterator[str]:
 def obstacles(plan: Plan) -> Iterator[str]:
     cluster = plan["cluster"]
     yield from unknown(plan, {"cluster", "clients", "faults", "duration", "until", "settle"})
-    known = {"brokers", "controllers", "config", "topics", "version", "features"}
+    known = {"brokers", "controllers", "config", "topics", "version", "features", "groups"}
     can_switch = {*cluster.get("without", [])} <= SWITCHES.keys()
     yield from unknown(cluster, known | ({"without"} if can_switch else set()))
     if not isinstance(cluster.get("controllers", 1), int):

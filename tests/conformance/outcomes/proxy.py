@@ -140,7 +140,7 @@ class Link:
             key, version, _, length = struct.unpack_from(">hhih", frame)
             if not self.client:
                 name = frame[10 : 10 + length].decode()
-                broker = BROKER_ID.fullmatch(name)
+                broker = BROKER_ID.fullmatch(name.removeprefix("Persister-client-"))
                 servers = {str(each.number): each.name for each in self.stage.servers.values()}
                 self.client = servers[broker[broker.lastindex or 0]] if broker else name
                 if not self.stage.nodes[self.client].guests:

@@ -32,6 +32,7 @@ PLAINEST = {
     },
     "expect": {},
 }
+UNSTRETCHED = ("producer", "consumer", "config", "key", "value", "latency")
 
 
 class Program:
@@ -109,8 +110,9 @@ class Scenario:
         for client in plan["clients"].values():
             if client["profile"] in ("java", self.defaults["clients"]["producer"]["profile"]):
                 del client["profile"]
-            for side in client.keys() & {"producer", "consumer"}:
-                client[side] = changed(client[side], self.defaults["clients"][side][side])
+            for side in client.keys() & {"producer", "consumer", "share-consumer"}:
+                role = side.removeprefix("share-")
+                client[side] = changed(client[side], self.defaults["clients"][role][role])
         return plan
 
     @property
@@ -122,7 +124,7 @@ class Scenario:
         """Changes every time in `parts` of the scenario, but not Kafka's settings."""
 
         def retime(value: Any, key: str = "") -> Any:
-            if key in ("producer", "consumer", "config", "key", "value", "latency"):
+            if key.removeprefix("share-") in UNSTRETCHED:
                 return value
             if isinstance(value, dict):
                 return {name: retime(each, name) for name, each in value.items()}

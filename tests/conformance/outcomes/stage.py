@@ -187,6 +187,8 @@ class Stage:
         for name, spec in self.topics.items():
             if error := await self.admin.create_topic(name, spec):
                 raise ClusterError(f"Kafka rejects the topic {name} with error {error}")
+        for group, settings in self.plan["cluster"].get("groups", {}).items():
+            await self.admin.configure_group(group, settings)
         for group in self.groups:
             for _ in range(300):
                 if await self.admin.committed(group) is not None:

@@ -23,7 +23,10 @@ def line_of(release: str) -> str:
 
 def install(release: str, only_schemas: bool) -> Path:
     """Returns the folder with its jars. The message schemas are in kafka-clients."""
-    artifact = "kafka-clients" if only_schemas else "kafka_2.13"
+    return install_artifact("kafka-clients" if only_schemas else "kafka_2.13", release)
+
+
+def install_artifact(artifact: str, release: str) -> Path:
     folder = ROOT / f"build/tools/{artifact}-{release}"
     folder.parent.mkdir(parents=True, exist_ok=True)
     pom = folder.parent / f"{folder.name}.xml"

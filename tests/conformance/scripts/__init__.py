@@ -16,6 +16,7 @@ from . import (
     records,
     security,
     sequences,
+    share,
     state_sequences,
     transactions,
 )
@@ -58,6 +59,18 @@ def security_scripts() -> Iterator[Script]:
     yield with_acls("security-rights", authorization.authorization, max)
 
 
+def share_scripts(seeds: Sequence[int], release: str) -> Iterator[Script]:
+    at_once = (("group.share.assignment.interval.ms", "0"),) if numbers(release) >= (4, 3) else ()
+    settings = share.SETTINGS + at_once
+    for run in share.SCRIPTS:
+        for end, pick in (("lowest", min), ("highest", max)):
+            yield Script(f"share-{run.__name__}-{end}", run, pick, settings=settings)
+    for seed in seeds:
+        dice = sequences.Dice(name := f"share-random-{seed}")
+        yield Script(name, partial(share.deliveries, dice=dice), max, settings=settings)
+    yield Script("share-rights", share.rights, max, settings=settings + authorization.SETTINGS)
+
+
 def all_scripts(seeds: Sequence[int], release: str) -> Iterator[Script]:
     of_groups = (*groups.SCRIPTS, *migration.SCRIPTS)
     alone = (*admin.ALONE, *reassignment.ALONE)
@@ -69,6 +82,8 @@ def all_scripts(seeds: Sequence[int], release: str) -> Iterator[Script]:
     yield from security_scripts()
     for run in later.SCRIPTS:
         yield Script(run.__name__.replace("_", "-"), run, max)
+    if numbers(release) >= (4, 2):
+        yield from share_scripts(seeds, release)
     if numbers(release) >= (4, 3):
         interval = ((ASSIGNMENT_INTERVAL, str(later.INTERVAL_MS)),)
         yield Script("assignment-interval", later.assignment_interval, max, settings=interval)

@@ -303,7 +303,7 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
     }
 
     /** The first entry that names this record, or names none. */
-    private static JsonNode first(JsonNode entries, ConsumerRecord<byte[], byte[]> record) {
+    static JsonNode first(JsonNode entries, ConsumerRecord<byte[], byte[]> record) {
         for (JsonNode entry : entries) {
             if (entry.path("record").asText(nameOf(record)).equals(nameOf(record))) {
                 return entry;
@@ -312,7 +312,7 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
         return entries.path(-1);
     }
 
-    private static Map<String, Object> event(String kind, ConsumerRecord<byte[], byte[]> record) {
+    static Map<String, Object> event(String kind, ConsumerRecord<byte[], byte[]> record) {
         return Map.of("kind", kind, "record", nameOf(record),
                 "partition", nameOf(partitionOf(record)), "offset", record.offset());
     }

@@ -81,6 +81,7 @@ public final class Host {
         Guest guest = switch (command.get("type").asText()) {
             case "server" -> new Server(id, command);
             case "producer" -> new Producing(id, command);
+            case "share-consumer" -> new Sharing(id, command);
             default -> new Consuming(id, command);
         };
         GUESTS.put(id, guest);
