@@ -29,7 +29,7 @@ variants:
     set: {clients.billing.process.renew: 6s}
     expect: {processed: 3, lost-effect: 0, dup-effect: 0}
   - name: member-crashes
-    title: {en: "The members crash, which releases their locks", zh: "成员崩溃，锁随即释放"}
+    title: {en: "The members crash, which releases their locks", zh: "成员宕机，锁随即释放"}
     set:
       clients.billing.process.renew: 6s
       faults: [{at: 16s, do: {crash: [billing-1, billing-2]}, for: 2s}]
@@ -80,10 +80,10 @@ lesson:
       pace: express
       look: [dup-effect]
       reveal: {en: "A member that acknowledges with RENEW every six seconds keeps its lock, and the customer is charged once.", zh: "成员每六秒用 RENEW 续期一次，锁就不会过期，顾客只被扣款一次。"}
-  takeaway: {en: "Finish or renew a record before its lock expires. A new leader also drops all locks, so side effects must still be idempotent.", zh: "要在锁过期之前处理完消息或者续期。Leader 变更也会丢掉所有的锁，所以副作用仍然必须幂等。"}
+  takeaway: {en: "Finish or renew a record before its lock expires. A new leader also drops all locks, so side effects must still be idempotent.", zh: "要在锁过期之前处理完消息或者续期。Leader 变更也会丢掉所有的锁，所以业务效果仍然必须幂等。"}
   practice:
     settings: [group.share.record.lock.duration.ms, share.acknowledgement.mode, max.poll.records]
     signs: {en: "Records arrive with a deliveryCount() above 1, and commitSync() returns errors.", zh: "消息的 deliveryCount() 大于 1，commitSync() 返回错误。"}
     says: [INVALID_RECORD_STATE]
   simplified: {en: "The lock lasts 15 seconds here, and 30 by default. All locks of a fetch start together, so many fast records can exceed it too.", zh: "这里的锁是 15 秒，默认是 30 秒。一次拉取的所有锁同时开始计时，所以大量很快的消息也可能超时。"}
-  notes: {en: "A longer lock also works, but delays the redelivery when a member hangs. Ask: why does a crashed member lose its locks at once, and a paused one does not?", zh: "把锁设得更长也可以，但成员卡住时，重新投递会更晚。可以追问：为什么崩溃的成员立刻失去锁，而暂停的成员不会？"}
+  notes: {en: "A longer lock also works, but delays the redelivery when a member hangs. Ask: why does a crashed member lose its locks at once, and a paused one does not?", zh: "把锁设得更长也可以，但成员卡住时，重新投递会更晚。可以追问：为什么宕机的成员立刻失去锁，而暂停的成员不会？"}

@@ -82,4 +82,4 @@ lesson:
     settings: [group.share.delivery.count.limit, share.acknowledgement.mode]
     signs: {en: "The lag returns to zero, although some records were never processed.", zh: "积压回到了零，但有些消息从未被处理。"}
   simplified: {en: "Each attempt takes 800 ms here. Kafka has no backoff between deliveries, so a fast failure uses up all five within moments.", zh: "这里每次处理要 800 毫秒。Kafka 在两次投递之间没有退避，所以快速失败会在瞬间用完五次机会。"}
-  notes: {en: "Crashes and expired locks count as deliveries too. Ask: what happens to good records if billing releases them during a one-minute database outage?", zh: "崩溃和锁过期也算投递。可以追问：数据库中断一分钟，billing 把正常的消息也都释放了，会怎样？"}
+  notes: {en: "Crashes and expired locks count as deliveries too. Ask: what happens to good records if billing releases them during a one-minute database outage?", zh: "宕机和锁过期也算投递。可以追问：数据库中断一分钟，billing 把正常的消息也都释放了，会怎样？"}

@@ -27,9 +27,9 @@ void check_share_settings(const ShapedValue& view, const ConsumerSpec& consumer,
     if (release < core::share_groups_release)
         return diagnostics.add(
             view.place(),
-            fmt::format(
-                R"(share groups need Kafka 4.2 or later, but cluster.version is {}; write version: "4.2" under "cluster")",
-                to_string(release)));
+            fmt::format(R"(share groups need Kafka 4.2 or later, but cluster.version is {}; )"
+                        R"(write version: "4.2" under "cluster")",
+                        to_string(release)));
     if (const auto valid = group_config_of(cluster).share.check({}, release); !valid)
         diagnostics.add(view.place(), "cluster.config: " + valid.error());
     const std::vector<core::ConfigKey> of_groups = core::share_group_keys(release);
@@ -51,10 +51,10 @@ void check_share_process(const ShapedValue& view, const ConsumerSpec& consumer,
     const Commit& commit = process.commit;
     if (commit != Commit{} &&
         commit != Commit{.when = Commit::When::after, .every = commit.every, .async = commit.async})
-        reject_if_given(
-            view["commit"],
-            R"(a share consumer has no offsets to commit; use "auto", or "after" with only "every" and "async")",
-            diagnostics);
+        reject_if_given(view["commit"],
+                        R"(a share consumer has no offsets to commit; )"
+                        R"(use "auto", or "after" with only "every" and "async")",
+                        diagnostics);
     if (process.on_error == OnError::park_key)
         reject_if_given(view["on.error"], R"(a share group keeps no order; use "release")",
                         diagnostics);
@@ -66,7 +66,8 @@ void check_share_process(const ShapedValue& view, const ConsumerSpec& consumer,
     if (process.hands_over && acknowledges_explicitly(consumer))
         reject_if_given(
             view["hands.over"],
-            R"(with explicit acknowledgment, poll() throws while a record is unacknowledged; use "threads" and "renew" instead)",
+            R"(with explicit acknowledgment, poll() throws while a record is unacknowledged; )"
+            R"(use "threads" and "renew" instead)",
             diagnostics);
 }
 

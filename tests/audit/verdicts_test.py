@@ -81,6 +81,13 @@ def test_a_fix_removes_the_cause(audit, words, question, change):
     assert change in [one["set"] for one in fix]
 
 
+def test_a_share_consumer_is_not_judged_as_a_consumer_group(audit):
+    audit.write({"c.properties": "group.id=a\nshare.acknowledgement.mode=explicit"})
+    answer = finding(audit, "c.properties --faults clients --runs 10", "skipped")
+    assert answer["possible"] is None
+    assert "share.acknowledgement.mode" in answer["reason"]
+
+
 def test_a_fenced_processor_is_no_failed_write(audit):
     audit.write({"p.properties": "transactional.id=a\ntransaction.timeout.ms=300000"})
     answer = finding(audit, "p.properties --client java --faults clients", "availability")

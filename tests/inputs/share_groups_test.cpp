@@ -71,7 +71,8 @@ TEST_F(ShareGroups, a_crash_loses_what_the_next_poll_has_accepted) {
 }
 
 TEST_F(ShareGroups, the_fault_search_finds_that_crash) {
-    const std::string search = "sweep --faults clients --seeds 1..30";
+    const std::string search =
+        "sweep --set 'expect={lost-effect: 0}' --faults clients --seeds 1..30";
     EXPECT_EQ(with({.process = "takes: 1s"}, search).exit, 0);
     EXPECT_EQ(with({.process = "takes: 1s, hands.over: true"}, search).exit, 1);
 }

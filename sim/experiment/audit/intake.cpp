@@ -29,6 +29,12 @@ bool is_replaced(std::string_view name) {
                            "group.initial.rebalance.delay.ms", "metadata.max.idle.interval.ms"});
 }
 
+/// The audit's scenario has a consumer group. The log of every Java consumer lists the defaults.
+bool is_of_share_consumer(const SetupPart& part, const Setting& setting) {
+    return part.role == ConfigRole::consumer && setting.name.starts_with("share.") &&
+           !is_among(setting.value, {"implicit", "batch_optimized", "BATCH_OPTIMIZED"});
+}
+
 bool is_setting_anywhere(std::string_view name) {
     using enum ConfigRole;
     return std::ranges::any_of(std::array{broker, topic, producer, consumer}, [&](ConfigRole role) {
@@ -156,7 +162,9 @@ void take_in_clients(IntakeBuilder& builder) {
     }
     if (setup.consumer.values.contains("group.instance.id"))
         setup.consumer.set("group.instance.id", "member");
-    bool is_unknown = builder.has_gap("auto.offset.reset");
+    bool is_unknown = builder.has_gap("auto.offset.reset") ||
+                      builder.has_gap("share.acknowledgement.mode") ||
+                      builder.has_gap("share.acquire.mode");
     for (const ConfigFile& file : builder.files) {
         if (file.has_clients() && builder.check_unknowns(file)) is_unknown = true;
         if (file.skips_records) builder.result.skip_risks.push_back(say(*file.skips_records));
@@ -225,7 +233,8 @@ IntakeBuilder::Use IntakeBuilder::add_setting(SetupPart& part, const ConfigFile&
     const bool is_custom_class =
         !value && is_among(found.name, {"partitioner.class", "partition.assignment.strategy",
                                         "group.consumer.assignors"});
-    if (found.kind == SettingKind::not_modeled || is_custom_class) {
+    if (found.kind == SettingKind::not_modeled || is_custom_class ||
+        is_of_share_consumer(part, setting)) {
         add_gap(setting.name, setting.origin,
                 is_custom_class ? say("{} names a custom class", "{} 指定了自定义类", key)
                                 : say("{} is not modeled", "{} 未建模", key),

@@ -30,12 +30,14 @@ void ClientHistory::on(const trace::Event& event, const trace::ShareLoaded& fact
         progress.resets.push_back({event.node, progress.reader.position, fact.start_offset,
                                    event.id, fact.policy, log_starts_[fact.partition]});
     progress.reader.position = progress.reader.committed = fact.start_offset;
+    progress.share.moves.push_back({fact.start_offset, event.id});
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::ShareAdvanced& fact) {
     auto& progress = progress_of_group(fact.group, fact.partition);
     progress.share.start.advance(event.node, fact);
     progress.reader.position = progress.reader.committed = progress.share.start.offset;
+    progress.share.moves.push_back({progress.share.start.offset, event.id});
 }
 
 void ClientHistory::on(const trace::Event&, const trace::ShareAcquired& fact) {

@@ -113,11 +113,11 @@ public:
         }
         const auto* progress = progress_of(scope_, partition);
         partition_ = partition;
-        // A share group can poll later records long before it gives up an earlier one.
-        polls_ = progress == nullptr || progress->share.start.is_known()
-                     ? Crossings()
-                     : Crossings(progress->polled);
+        polls_ = progress == nullptr ? Crossings() : Crossings(progress->polled);
         commits_ = progress == nullptr ? Crossings() : Crossings(progress->commits);
+        // A share group can poll later records long before it gives up an earlier one.
+        if (progress != nullptr && progress->share.start.is_known())
+            polls_ = commits_ = Crossings(progress->share.moves);
         position_ = progress == nullptr ? core::Offset{0} : progress->reader.position;
         settled_ =
             progress != nullptr && scope_.rule.is_group ? progress->reader.committed : position_;

@@ -1,13 +1,20 @@
 #pragma once
 // What became of the offsets of one partition in a share group.
 
+#include <vector>
 #include "sim/events/offset_set.h"
 #include "sim/events/reader_progress.h"
 
 namespace brokerscope::sim {
 
 struct ShareDeliveries {
+    struct Move {
+        core::Offset offset;
+        core::trace::EventId event;
+    };
+
     ShareStart start;
+    std::vector<Move> moves;  ///< of the start offset
     OffsetSet delivered;
     OffsetSet redelivered;
     OffsetSet last_attempts;  ///< delivered with a count that is the limit

@@ -194,7 +194,10 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
             run_.history.share_deliveries(run_.name_of(group.name), one.partition)) {
         if (offset ? share->is_archived_at_limit(*offset) : !share->last_attempts.empty())
             return {because::delivery_limit_reached, group.name};
-        if (offset.value_or(core::Offset{0}) < share->reset_to)
+        // A reset cannot skip a record that a member had already finished.
+        const bool was_finished =
+            offset && (share->accepted.contains(*offset) || share->archived.contains(*offset));
+        if (offset.value_or(core::Offset{0}) < share->reset_to && !was_finished)
             return {because::offsets_reset_forward, group.name};
     }
     if (group.polls_in_order == because::real_client_seeks)

@@ -44,16 +44,22 @@ std::optional<Act> drop_act(const Aim& aim, bool is_request, const std::string& 
     if (client == nullptr && !now.is_broker(node)) return std::nullopt;
     const bool commits = client != nullptr && !client->producer && client->consumer &&
                          client->consumer->process.emit.empty();
+    // Without an explicit commit, a share consumer's acknowledgments travel with its next fetch.
+    const core::ApiKey key =
+        !commits                      ? core::ApiKey::produce
+        : !client->consumer->is_share ? core::ApiKey::offset_commit
+        : client->consumer->process.commit.when == scenario::Commit::When::automatic
+            ? core::ApiKey::share_fetch
+            : core::ApiKey::share_acknowledge;
     const bool receives = is_request == (client == nullptr);
     // A served cluster is a moment ahead of its picture, so that message has arrived.
     for (const MessageView& one : aim.view.in_flight())
-        if (!aim.recording.was_served() &&
-            one.message.api == (commits ? core::ApiKey::offset_commit : core::ApiKey::produce) &&
+        if (!aim.recording.was_served() && one.message.api == key &&
             (one.message.kind == trace::Kind::request) == is_request &&
             aim.view.names().text(receives ? one.message.to : one.message.from) == node)
             return pick_act(aim.acts(fmt::format("message:{}", one.message.message.value)), "lose");
 
-    const std::string_view api = commits ? "OffsetCommit" : "Produce";
+    const std::string_view api = core::to_string(key);
     const std::string_view kind = is_request ? "request" : "response";
     const std::string filter = fmt::format("{{api: {}, kind: {}, {}: {}}}", api, kind,
                                            receives ? "to" : "from", scenario::yaml_scalar(node));

@@ -73,16 +73,44 @@ private:
         return box;
     }
 
-    std::string locks_of(const GroupView& group, trace::Name member) const {
-        const SharedRecords* first = nullptr;
+    std::string lock_text(const SharedRecords& one) const {
+        return pad_.say("Lock: {} s left, delivery {}", "锁剩 {} 秒，第 {} 次",
+                        one.seconds_left(source_.time), one.deliveries);
+    }
+
+    void add_cards(Shelf& shelf, trace::Partition partition, const SharedRecords& locked) const {
+        const ReplicaView* log = source_.view.log_of(partition);
+        for (core::Offset offset = locked.first;
+             log != nullptr && offset < locked.end && shelf.cards.size() < Shelf::cards_max;
+             offset = offset + 1) {
+            const LogBatch* batch = batch_at(*log, offset);
+            if (batch == nullptr || batch->control) continue;
+            const std::string node = source_.text(locked.client);
+            if (const auto record = source_.record_in(partition, *batch, offset))
+                shelf.cards.push_back(
+                    {.record = *record,
+                     .style = pad_.waiting_style(),
+                     .node = node,
+                     .entity = fmt::format("record:{}@{}#{}", source_.text(partition), node,
+                                           offset.value),
+                     .place = node,
+                     .state = lock_text(locked)});
+        }
+    }
+
+    /// The title is about the lock that expires first. The effects layer has its own cards.
+    Shelf locks_of(const GroupView& group, trace::Name member) const {
+        Shelf shelf{.title = pad_.say("No locks", "没有锁"),
+                    .rows = pad_.shows(Layer::effects) ? 0 : 1};
+        core::Instant first = core::Instant::never();
         for (const GroupPartitionView& partition : group.partitions)
-            for (const SharedRecords& one : partition.share.records)
-                if (one.state == SharedRecords::State::locked && one.client == member &&
-                    (first == nullptr || one.expires < first->expires))
-                    first = &one;
-        if (first == nullptr) return pad_.say("No locks", "没有锁");
-        return pad_.say("Lock {} s, delivery {}", "锁剩 {} 秒，第 {} 次",
-                        first->seconds_left(source_.time), first->deliveries);
+            for (const SharedRecords& one : partition.share.records) {
+                if (one.state != SharedRecords::State::locked || one.client != member) continue;
+                if (shelf.rows > 0) add_cards(shelf, partition.partition, one);
+                if (one.expires < first) shelf.title = lock_text(one);
+                first = std::min(first, one.expires);
+            }
+        return shelf;
     }
 
     void add_assignment(Box& box) const {
@@ -103,7 +131,7 @@ private:
             box.shelves.push_back(
                 {pad_.say("Not in the group", "不在组里"), Need::wanted, Tone::strong});
         else if (reader_.is_share)
-            box.shelves.push_back({locks_of(*group, node->name)});
+            box.shelves.push_back(locks_of(*group, node->name));
         else if (owned.empty())
             box.shelves.push_back({pad_.say("No partition", "没有分区")});
         else if (reader_.members.size() > 1 || source_.partitions().size() > 1)

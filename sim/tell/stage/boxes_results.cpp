@@ -76,7 +76,8 @@ private:
         const scenario::ConsumerSpec* spec = source_.spec(reader_);
         if (spec == nullptr || !spec->process.given)
             return pad_.say("Read: {}", "已读取：{}", count_);
-        if (spec->process.effect.empty()) return pad_.say("Processed: {}", "已处理：{}", count_);
+        if (spec->process.effect.empty() || (source_.is_live && reader_.is_share))
+            return pad_.say("Processed: {}", "已处理：{}", count_);
         return pad_.say("Side effects ({}): {}", "业务效果（{}）：{}",
                         scene::effect_name(spec->process.effect, source_.language), count_);
     }

@@ -125,6 +125,24 @@ Attempts on_groups(const Uuid& topic) {
     };
 }
 
+Attempts on_share_groups(const Uuid& topic) {
+    return {
+        {no_group,
+         ShareGroupHeartbeatRequest{"queue", "first", 0, {}, std::vector<std::string>{"orders"}}},
+        {no_group, ShareGroupDescribeRequest{{"queue"}, true}},
+        {no_group, ShareFetchRequest{.group_id = "queue", .member_id = "first"}},
+        {no_group, ShareAcknowledgeRequest{"queue", "first", 1, false, {{topic, {{0}}}}}},
+        {no_group, DescribeShareGroupOffsetsRequest{{{"queue"}}}},
+        {no_group, AlterShareGroupOffsetsRequest{"queue", {{"orders", {{0, 1}}}}}},
+        {no_group, DeleteShareGroupOffsetsRequest{"queue", {{"orders"}}}},
+        {no_cluster, InitializeShareGroupStateRequest{"queue", {{topic, {{0}}}}}},
+        {no_cluster, ReadShareGroupStateRequest{"queue", {{topic, {{0}}}}}},
+        {no_cluster, WriteShareGroupStateRequest{"queue", {{topic, {{0}}}}}},
+        {no_cluster, DeleteShareGroupStateRequest{"queue", {{topic, {{0}}}}}},
+        {no_cluster, ReadShareGroupStateSummaryRequest{"queue", {{topic, {{0}}}}}},
+    };
+}
+
 Attempts on_transactions(std::int64_t producer, const Uuid& topic) {
     return {
         {no_transaction, FindCoordinatorRequest{"shop", 1, {"shop"}}, since(1)},
@@ -178,7 +196,7 @@ struct Target {
         cluster.ask(quota_of("bob"));
         cluster.ask(AlterUserScramCredentialsRequest{.upsertions = {{"bob", 1, 4'096}}});
         cluster.grant({for_alice(AclOperation::read, ResourceType::topic, "unrelated")});
-        for (const Attempts& some : {on_topics(cluster), on_groups(topic),
+        for (const Attempts& some : {on_topics(cluster), on_groups(topic), on_share_groups(topic),
                                      on_transactions(producer, topic), on_the_cluster()})
             attempts.insert(attempts.end(), some.begin(), some.end());
     }

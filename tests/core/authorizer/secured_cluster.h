@@ -116,6 +116,7 @@ private:
                               .outside = OutsideListener{outside_port, {"localhost", 1}},
                               .controller_endpoint = {"controller", 9093},
                               .fixes = Fixes{}.in(release_lines.back())};
+        options.has_share_groups = true;
         BrokerConfig& config = options.config;
         EXPECT_TRUE(config.apply("authorizer.class.name", standard_authorizer));
         EXPECT_TRUE(config.apply("super.users", "User:CN=a,O=b; User:admin"));
@@ -123,7 +124,10 @@ private:
              {"offsets.topic.num.partitions", "offsets.topic.replication.factor",
               "transaction.state.log.num.partitions", "transaction.state.log.replication.factor",
               "transaction.state.log.min.isr", "group.initial.rebalance.delay.ms",
-              "group.consumer.assignment.interval.ms"})
+              "group.consumer.assignment.interval.ms",
+              "share.coordinator.state.topic.num.partitions",
+              "share.coordinator.state.topic.replication.factor",
+              "share.coordinator.state.topic.min.isr"})
             EXPECT_TRUE(config.apply(name, "1"));
         auto broker = std::make_unique<Broker>(env, std::move(options));
         broker_ = broker.get();

@@ -56,7 +56,7 @@ Bytes encode_body(const Message& message, std::int16_t version, bool flexible) {
 
 int compared = 0;
 
-/// The vectors are from Kafka 4.1, whose highest version of the message is `newest`.
+/// The vectors are from Kafka 4.1 (4.2 for share groups), whose highest version is `newest`.
 template <class Message>
 void compare(const std::string& name, std::int16_t version, bool flexible,
              std::int16_t newest = Api::never) {
@@ -94,7 +94,7 @@ TEST(MessageVectors, every_message_is_encoded_as_kafkas_schemas_say) {
                               api.version_max);
         }
     });
-    EXPECT_EQ(compared, 1008);
+    EXPECT_EQ(compared, 1076);
 }
 
 template <std::size_t... index>
@@ -128,7 +128,7 @@ void compare_group_records(std::index_sequence<index...>) {
 TEST(MessageVectors, every_group_record_is_encoded_as_kafkas_schemas_say) {
     compared = 0;
     compare_group_records(std::make_index_sequence<std::variant_size_v<GroupRecordKey>>{});
-    EXPECT_EQ(compared, 52);
+    EXPECT_EQ(compared, 76);
 }
 
 TEST(MessageVectors, what_consumers_tell_each_other_is_encoded_as_kafkas_schemas_say) {

@@ -109,7 +109,8 @@ const std::vector<Mistake> words_and_keys = {
       "f:17:3: \"shop\" is the name of another node; choose another name"}},
     {", effect: charge}\nfaults",
      ", on.error: park, effect: charge}\nfaults",
-     {"f:14:73: the error policy: expected retry, skip, park-key, stop or a map, found \"park\""}},
+     {"f:14:73: the error policy: expected retry, skip, park-key, stop, release, reject or a map, "
+      "found \"park\""}},
     {", effect: charge}\nfaults",
      ", on.error: {dead-leter: orders}, effect: charge}\nfaults",
      {"f:14:74: unknown key \"dead-leter\" in the error policy, did you mean \"dead-letter\"?"}},

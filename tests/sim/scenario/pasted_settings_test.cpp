@@ -31,7 +31,7 @@ TEST(PastedSettings, those_without_bearing_are_one_note_and_change_nothing) {
         good_file, "f",
         {.sets = {
              "cluster.config={broker.id: 1, listeners: [a, b], zookeeper.connect: z, "
-             "group.share.max.size: 5, log.dir: /a, log.preallocate: false}",
+             "group.streams.max.size: 5, log.dir: /a, log.preallocate: false}",
              "clients.shop.producer={acks: all, linger.ms: 5, key.serializer: a.B, "
              "bootstrap.servers: \"localhost:9092\", ssl.endpoint.identification.algorithm: }"}});
     ASSERT_TRUE(pasted) << pasted.error().lines().front();

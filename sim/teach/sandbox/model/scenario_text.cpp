@@ -48,7 +48,7 @@ std::string share_consumer_text(const DeclaredClient& client) {
     return fmt::format(
         "    share-consumer: {{group.id: {0}, metadata.max.age.ms: 3s, request.timeout.ms: 10s}}\n"
         "    subscribe: [{1}]\n"
-        "    process: {{takes: 350ms, effect: work-of-{0}, commit: after}}\n",
+        "    process: {{takes: 350ms, effect: work-of-{0}, commit: {{async: true}}}}\n",
         client.group, client.topic);
 }
 
@@ -74,7 +74,7 @@ std::string Deployment::share_groups_text() const {
         "    share.coordinator.state.topic.num.partitions: 3\n"
         "    share.coordinator.state.topic.min.isr: 1\n";
     for (const char* setting :
-         {"heartbeat.interval.ms: 1s", "session.timeout.ms: 8s", "record.lock.duration.ms: 6s"})
+         {"heartbeat.interval.ms: 1s", "session.timeout.ms: 8s", "record.lock.duration.ms: 15s"})
         text += fmt::format("    group.share.{0}\n    group.share.min.{0}\n", setting);
     text += "  version: \"4.2\"\n  groups:\n";
     for (const std::string& group : share_groups_)

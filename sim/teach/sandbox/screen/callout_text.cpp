@@ -98,8 +98,26 @@ void offer_restart(const Pad& pad, const std::string& node, Callout& callout) {
             {"restart:" + node, pad.say("Restart {}", "重启 {}", node), Icon::restart});
 }
 
+/// A share group has neither committed offsets nor an order. Empty: the usual cause applies.
+std::string cause_in_share_group(const Pad& pad, const Harm& harm) {
+    if (!pad.sandbox.deployment().is_share_consumer(pad.source.text(harm.node))) return {};
+    if (harm.kind == Harm::Kind::processed_late)
+        return pad.say("A share group does not keep the order of a key.",
+                       "共享组不保证同一个键的顺序。");
+    if (harm.kind == Harm::Kind::skipped && harm.other_offset.value < 0)
+        return pad.say("It reached the delivery limit, and was archived.",
+                       "它达到了投递次数上限，被归档了。");
+    if (harm.kind == Harm::Kind::processed_twice &&
+        pad.run.ledger().record(harm.record)->copies <= 1)
+        return pad.say("A lock ended before its acknowledgment was stored.",
+                       "确认还没有保存，锁就结束了。");
+    return {};
+}
+
 Callout about_harm(const Pad& pad, const Harm& harm) {
     Callout callout = describe(pad, harm);
+    if (std::string cause = cause_in_share_group(pad, harm); !cause.empty())
+        callout.detail = std::move(cause);
     offer_zoom(pad, callout);
     offer_remedy(pad, harm, callout);
     callout.buttons.push_back({"explain", pad.say("Explain", "解释")});

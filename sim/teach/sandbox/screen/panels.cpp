@@ -101,6 +101,7 @@ double stack_tools(Pad& pad, Rect area) {
 /// The further settings open above the first ones, which keep their places.
 void draw_settings(Pad& pad, Rect area) {
     constexpr double buttons = 260;
+    constexpr double tools = 370;
     constexpr double acked = 100;
     draw_panel(pad, area);
     Rect row{area.x + margin, area.bottom() - settings_row_height - 2,
@@ -109,11 +110,12 @@ void draw_settings(Pad& pad, Rect area) {
     pad.button_row({row.right(), row.y + 21, buttons, control_height}, main_buttons(pad));
     if (!pad.state.shows_all_controls) return;
     row.y -= settings_row_height;
+    row.width -= tools - buttons;
     draw_settings_row(pad, {row.x, row.y, row.width - acked, row.height}, further_settings(pad));
     draw_score(pad, {row.right() - acked, row.y, acked - 20, 56}, Score::acked);
-    pad.sketch.text({row.right(), row.y, buttons, 20}, pad.say("More faults", "更多故障"),
+    pad.sketch.text({row.right(), row.y, tools, 20}, pad.say("More faults", "更多故障"),
                     pad.quiet());
-    pad.button_row({row.right(), row.y + 21, buttons, control_height}, further_tools(pad));
+    pad.button_row({row.right(), row.y + 21, tools, control_height}, further_tools(pad));
 }
 
 double stack_settings(Pad& pad, Rect area) {

@@ -165,10 +165,8 @@ std::string Words::effect(const Command& command, const Settings& before) const 
                 "The producers restart, and send only when you click. Reset empties the logs.",
                 "生产者重启，之后只在你点击时发送。重置可以清空日志。");
         if (after.share_groups != before.share_groups)
-            return say(
-                "A group cannot change its type, so the cluster starts over. A share group needs "
-                "Kafka 4.2.",
-                "组不能改变类型，所以集群重新开始。共享组需要 Kafka 4.2。");
+            return say("A group cannot change its type, so the cluster starts over.",
+                       "组不能改变类型，所以集群重新开始。");
         if (after.commit != before.commit)
             return say("The consumers restart with the new commit mode.",
                        "消费者以新的提交方式重启。");

@@ -267,6 +267,25 @@ TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
                (std::clock() - start) * 1000 / CLOCKS_PER_SEC);
 }
 
+TEST_F(SandboxTest, a_group_switches_to_a_share_group_and_back) {
+    press({"button:group-type:share"});
+    wait(90);
+    EXPECT_TRUE(texts().contains("Share group"));
+    EXPECT_GT(run().ledger().processed(), 80);
+    EXPECT_TRUE(run().ledger().harms().empty());
+
+    press({"button:drop-request", "node:consumer-1"});
+    for (int second = 0; second < 40 && score("duplicated") == 0; ++second) wait(1);
+    EXPECT_TRUE(texts().contains("A lock ended before its acknowledgment was stored.")) << texts();
+    EXPECT_TRUE(screen.sandbox().scenario_text().contains("share-consumer:"));
+    EXPECT_EQ(found_by(saved_report(), "lost-effect"), 0);
+
+    press({"button:group-type:consumer"});
+    wait(10);
+    EXPECT_FALSE(screen.sandbox().scenario_text().contains("share"));
+    EXPECT_GT(run().ledger().processed(), 5);
+}
+
 TEST_F(SandboxTest, no_text_is_cut_in_either_language) {
     press({"button:drop-response", "node:producer-1", "button:pause", "node:broker-2"});
     for (int second = 0; second < 20; ++second) {
