@@ -17,8 +17,10 @@ void take_value(const GroupRecord& record, Value& value) {
 
 void count_subscribers(std::map<std::string, std::int32_t>& counts,
                        const std::vector<std::string>& topics, std::int32_t change) {
-    for (const std::string& topic : topics)
-        if ((counts[topic] += change) == 0) counts.erase(topic);
+    for (const std::string& topic : topics) {
+        counts[topic] += change;
+        if (counts[topic] == 0) counts.erase(topic);
+    }
 }
 
 SharePartitionSet by_topic_id(const std::vector<NamedShareTopic>& topics) {

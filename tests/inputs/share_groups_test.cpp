@@ -1,5 +1,6 @@
 // Share groups in scenario files, from the error messages to the explanations.
 #include "tests/inputs/command_folder.h"
+#include "tests/support/paths.h"
 
 namespace brokerscope::test {
 
@@ -68,6 +69,13 @@ TEST_F(ShareGroups, a_crash_loses_what_the_next_poll_has_accepted) {
     parts.process += ", hands.over: true";
     EXPECT_EQ(with(parts).exit, 1);
     EXPECT_THAT(with(parts, "explain").text, HasSubstr("worker accepted the record"));
+}
+
+TEST_F(ShareGroups, retention_allows_what_a_second_start_skips) {
+    const Output output =
+        run("run '" + source_path("tests/inputs/files/share-start-deleted.yaml") + "'");
+    EXPECT_EQ(output.exit, 0);
+    EXPECT_THAT(output.text, HasSubstr("records were deleted before they were consumed"));
 }
 
 TEST_F(ShareGroups, the_fault_search_finds_that_crash) {

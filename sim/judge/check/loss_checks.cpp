@@ -228,7 +228,7 @@ private:
                                        return reset.to >= core::Offset{0} && reset.to <= offset;
                                    }) &&
                std::ranges::none_of(progress.resets, [&](const PositionReset& reset) {
-                   return reset.event < polls_.past(offset) && reset.to > offset;
+                   return reset.event <= polls_.past(offset) && reset.to > offset;
                });
     }
 
