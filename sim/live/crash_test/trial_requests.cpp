@@ -239,8 +239,14 @@ bool Trial::is_step(Instance& instance, const ClientRequest& request) {
             return is_new;
         }
         case ApiKey::share_fetch:
-            return note_share_fetch(instance, request) || request.acknowledges;
-        case ApiKey::share_acknowledge: return request.acknowledges;
+        case ApiKey::share_acknowledge: {
+            const bool finds_records =
+                request.api == ApiKey::share_fetch && note_share_fetch(instance, request);
+            if (const auto fetch = first_fetches_.find(instance.service);
+                fetch != first_fetches_.end())
+                fetch->second.has_committed |= request.acknowledges;
+            return finds_records || request.acknowledges;
+        }
         case ApiKey::share_group_heartbeat:
         case ApiKey::consumer_group_heartbeat: return request.joins;
         case ApiKey::produce:
