@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include <cstdlib>
+#include <span>
 #include <sstream>
 
 namespace brokerscope::sim {
@@ -82,9 +83,31 @@ core::SharedBytes odd_request(NearlySensible& source, const core::Api& api) {
     return made;
 }
 
-void send_odd_requests(std::uint64_t seed) {
-    Played played(cluster(
-        {"cluster.config={offsets.topic.num.partitions: 1, group.min.session.timeout.ms: 1}"}));
+/// Leaves a share session in which the member "orders" holds a record.
+void start_share_group(Played& played, const core::Uuid& topic) {
+    played.send(
+        1,
+        test::frame(0, 1, core::AlterShareGroupOffsetsRequest{"orders", {{"orders", {{0, 0}}}}}));
+    played.wait(core::seconds(5));
+    const auto fetched = played.ask(1, 2,
+                                    core::ShareFetchRequest{.group_id = "orders",
+                                                            .member_id = "orders",
+                                                            .max_wait_ms = 500,
+                                                            .max_records = 1,
+                                                            .batch_size = 1,
+                                                            .topics = {{topic, {{0}}}}});
+    EXPECT_EQ(fetched.responses.at(0).partitions.at(0).acquired_records.size(), 1u);
+}
+
+void send_odd_requests(std::uint64_t seed, bool to_share_group) {
+    std::vector<std::string> sets{
+        "cluster.config={offsets.topic.num.partitions: 1, group.min.session.timeout.ms: 1, "
+        "share.coordinator.state.topic.num.partitions: 1}"};
+    // A single broker is the leader and both coordinators.
+    if (to_share_group)
+        sets.insert(sets.end(),
+                    {"cluster.version=4.4", "cluster.brokers=1", "cluster.topics={orders: {}}"});
+    Played played(cluster(sets));
     played.open(1);
     const auto metadata = played.ask(1, 12, core::MetadataRequest{.topics = std::nullopt});
     played.ask(1, 0, core::FindCoordinatorRequest{.key = "orders"});
@@ -93,6 +116,12 @@ void send_odd_requests(std::uint64_t seed) {
     // A few kinds, so that one request meets what another has left.
     std::array<core::Api, 6> kinds{};
     for (core::Api& kind : kinds) kind = core::api_table()[source.below(core::api_table().size())];
+    if (to_share_group) {
+        start_share_group(played, metadata.topics.at(0).topic_id);
+        for (core::Api& kind : std::span(kinds).subspan(1))
+            while (!kind.is_for_share_groups())
+                kind = core::api_table()[source.below(core::api_table().size())];
+    }
     std::int64_t link = 2;
     for (; link < 600; ++link) {
         played.open(link);
@@ -100,7 +129,8 @@ void send_odd_requests(std::uint64_t seed) {
         if (source.present()) played.close(link);
     }
     played.open(link);
-    EXPECT_EQ(played.ask(link, 12, core::MetadataRequest{}).brokers.size(), 3u);
+    EXPECT_EQ(played.ask(link, 12, core::MetadataRequest{}).brokers.size(),
+              metadata.brokers.size());
     played.end();
     const Report report = played.run->report();
     EXPECT_NE(report.verdict, RunVerdict::incomplete);
@@ -115,7 +145,8 @@ TEST(OddRequests, leave_every_broker_at_work_and_a_run_that_can_be_judged) {
     }
     for (std::uint64_t seed = first; seed <= last; ++seed) {
         SCOPED_TRACE(seed);
-        send_odd_requests(seed);
+        send_odd_requests(seed, false);
+        send_odd_requests(seed, true);
     }
 }
 
