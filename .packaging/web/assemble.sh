@@ -9,6 +9,12 @@ build=$1 tools=$2
 app=$build/app.part
 rm -rf "$app"
 mkdir "$app"
+emscripten=("$tools"/emscripten/lib/emscripten-*)
+
+# Comments and indentation are half of these files, and the server need not compress them.
+minified() {
+    node "${emscripten[0]}/tools/acorn-optimizer.mjs" "$1" --minify-whitespace --export-es6
+}
 
 .ci/install node gui/web/package.json "$tools/web-node"
 "$tools/web-node/node_modules/.bin/tsc" --project gui/web --outDir "$app"
@@ -16,9 +22,9 @@ rm "$app/app.js" "$app/page.js" "$app/protocol.js"  # only types
 # A service worker is not a module in every browser, and some servers do not know the suffix .mjs.
 sed -i '/^export {};$/d' "$app/offline.js"
 sed -i 's/engine[.]mjs/engine.js/' "$app/worker.js"
-cp "$build/bin/engine.mjs" "$app/engine.js"
+minified "$build/bin/engine.mjs" >"$app/engine.js"
 zstd -19 --long=24 --quiet --stdout "$build/bin/engine.wasm" >"$app/engine.bin"
-cp "$tools/web-node/node_modules/fzstd/esm/index.mjs" "$app/fzstd.js"
+minified "$tools/web-node/node_modules/fzstd/esm/index.mjs" >"$app/fzstd.js"
 cp "$tools/web-node/node_modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"
 cp gui/web/index.html gui/web/style.css "$app"
 cp .packaging/brokerscope.svg "$app/icon.svg"
@@ -33,7 +39,6 @@ for font in Sans-Regular.otf:sans Sans-Bold.otf:sans-bold Mono.ttf:mono; do
 done
 
 # The site contains these libraries, so it carries their licenses.
-emscripten=("$tools"/emscripten/lib/emscripten-*)
 tail --lines=+1 LICENSE gui/fonts/*.LICENSE.txt "$tools"/web-sources/*/debian/copyright \
     "$tools"/web-node/node_modules/{fzstd/LICENSE,gifenc/LICENSE.md} \
     "${emscripten[0]}"/{LICENSE,system/lib/libc/musl/COPYRIGHT,system/lib/libcxx/LICENSE.TXT} \
