@@ -38,7 +38,7 @@ measure() {
 measure idle-hour run "$here/idle-hour.yaml"
 measure default-week run "$here/default-week.yaml"
 measure plain-records run "$here/plain-records.yaml"
-measure share-group run "$here/plain-records.yaml" --variant share-group
+measure share-group run "$here/share-group.yaml"
 measure many-records run "$here/../many-records.yaml" --set clients.shop.send.count=1000000
 measure many-members run "$here/many-members.yaml"
 measure pipeline run "$here/pipeline.yaml" --variant plain

@@ -9,12 +9,3 @@ clients:
     subscribe: [orders]
     process: {}
 expect: {acked: 1000000, processed: 1000000}
-variants:
-  - name: share-group
-    title: The same through a share group
-    set:
-      cluster.version: "4.2"
-      cluster.groups: {billing: {share.auto.offset.reset: earliest}}
-      clients.billing.consumer: null
-      clients.billing.share-consumer: {group.id: billing}
-    expect: {acked: 1000000, processed: 1000000}
