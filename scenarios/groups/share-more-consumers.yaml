@@ -70,7 +70,7 @@ lesson:
     - compare: consumer-group
       pace: express
       look: [processed, order-key]
-      reveal: {en: "In a consumer group, one member does all the work. It takes twice as long, but keeps the order.", zh: "在消费者组里，一个成员做全部工作。用时翻倍，但顺序不变。"}
+      reveal: {en: "In a consumer group, one member does all the work. It finishes later, but keeps the order.", zh: "在消费者组里，所有工作都由一个成员完成。它结束得更晚，但保持了顺序。"}
   takeaway: {en: "A share group scales past the number of partitions, and gives up ordering. Use it for records that are independent of each other.", zh: "共享组的并行度不受分区数限制，代价是没有顺序。它适合彼此独立的消息。"}
   practice:
     settings: [share.acquire.mode, max.poll.records]

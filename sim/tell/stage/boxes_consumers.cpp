@@ -106,9 +106,16 @@ private:
         for (const GroupPartitionView& partition : group.partitions)
             for (const SharedRecords& one : partition.share.records) {
                 if (one.state != SharedRecords::State::locked || one.client != member) continue;
+                const std::size_t place = shelf.cards.size();
                 if (shelf.rows > 0) add_cards(shelf, partition.partition, one);
-                if (one.expires < first) shelf.title = lock_text(one);
-                first = std::min(first, one.expires);
+                if (one.expires >= first) continue;
+                first = one.expires;
+                shelf.title =
+                    place == shelf.cards.size()
+                        ? lock_text(one)
+                        : pad_.say("Lock on {}: {} s, delivery {}", "{} 锁剩 {} 秒，第 {} 次",
+                                   source_.label(shelf.cards[place].record),
+                                   one.seconds_left(source_.time), one.deliveries);
             }
         return shelf;
     }
