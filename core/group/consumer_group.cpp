@@ -407,12 +407,11 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
 }
 
 bool ConsumerGroup::is_subscribed_to(std::string_view topic) const {
-    return std::ranges::any_of(state_.members, [topic](const auto& member) {
-        const auto& topics = member.second.metadata.subscribed_topic_names;
-        const auto& pattern = member.second.metadata.subscribed_topic_regex;
-        return std::ranges::find(topics, topic) != topics.end() ||
-               (pattern && !topics_matching(*pattern, {std::string(topic)}).empty());
-    });
+    const std::vector topics{std::string(topic)};
+    return state_.topic_subscribers.contains(topics.front()) ||
+           std::ranges::any_of(state_.pattern_subscribers, [&](const auto& pattern) {
+               return !topics_matching(pattern.first, topics).empty();
+           });
 }
 
 }  // namespace brokerscope::core

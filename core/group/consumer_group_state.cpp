@@ -34,6 +34,18 @@ MemberAssignment from_value(const ConsumerGroupCurrentMemberAssignmentValue& val
     return assignment;
 }
 
+void count_subscription(ConsumerGroupState& group, const ConsumerGroupMemberMetadataValue& member,
+                        int change) {
+    const auto count = [change](std::map<std::string, int>& counts, const std::string& key) {
+        const int members = counts[key] += change;
+        if (members <= 0) counts.erase(key);
+    };
+    for (const std::string& topic : member.subscribed_topic_names)
+        count(group.topic_subscribers, topic);
+    if (member.subscribed_topic_regex)
+        count(group.pattern_subscribers, *member.subscribed_topic_regex);
+}
+
 /// Applies one record; the others do not concern the group's values.
 struct Apply {
     ConsumerGroupState& group;
@@ -50,10 +62,14 @@ struct Apply {
         group.metadata_hash = stored != nullptr ? stored->metadata_hash : 0;
     }
     void operator()(const ConsumerGroupMemberMetadataKey& key) const {
-        if (const auto* const stored = get<ConsumerGroupMemberMetadataValue>())
-            group.members[key.member_id].metadata = *stored;
-        else
+        ConsumerGroupMemberMetadataValue& metadata = group.members[key.member_id].metadata;
+        count_subscription(group, metadata, -1);
+        if (const auto* const stored = get<ConsumerGroupMemberMetadataValue>()) {
+            metadata = *stored;
+            count_subscription(group, metadata, 1);
+        } else {
             group.members.erase(key.member_id);
+        }
     }
     void operator()(const ConsumerGroupTargetAssignmentMetadataKey&) const {
         const auto* const stored = get<ConsumerGroupTargetAssignmentMetadataValue>();

@@ -36,6 +36,9 @@ struct ConsumerGroupState {
     std::int64_t target_time_ms = 0;  ///< when it was computed; 0: unknown
     std::map<std::string, ConsumerGroupMember> members;
     TargetAssignment target;
+    /// How many members subscribe to each topic name and to each pattern. Every heartbeat asks.
+    std::map<std::string, int> topic_subscribers = {};
+    std::map<std::string, int> pattern_subscribers = {};
 
     /// Pre: the key is one of this group, of a type that begins with ConsumerGroup.
     void apply(const GroupRecord& record);

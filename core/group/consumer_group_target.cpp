@@ -40,6 +40,11 @@ const Map::mapped_type* find_in_order(const Map& map, typename Map::const_iterat
     return nullptr;
 }
 
+bool subscribe_alike(const ConsumerGroupMember& a, const ConsumerGroupMember& b) {
+    return a.metadata.subscribed_topic_names == b.metadata.subscribed_topic_names &&
+           a.metadata.subscribed_topic_regex == b.metadata.subscribed_topic_regex;
+}
+
 }  // namespace
 
 /// Starts a new epoch if a member or the topics have changed, and computes the missing target.
@@ -70,12 +75,17 @@ void ConsumerGroup::assign(WallTime wall, Draft& draft) const {
     const ConsumerGroupState& group = draft.state();
     ServerAssignorInput input;
     auto next = group.target.begin();
+    // Most members subscribe as the previous one does, and a pattern is matched against all topics.
+    const ConsumerGroupMember* previous = nullptr;
+    std::vector<GroupTopics::Topic> topics;
     for (const auto& [id, member] : group.members) {
         ServerAssignorInput::Member& reader =
             input.members.try_emplace(input.members.end(), id)->second;
         reader.instance_id = member.metadata.instance_id;
         if (const auto* target = find_in_order(group.target, next, id)) reader.assigned = *target;
-        for (const GroupTopics::Topic& topic : topics_of(member)) {
+        if (previous == nullptr || !subscribe_alike(*previous, member)) topics = topics_of(member);
+        previous = &member;
+        for (const GroupTopics::Topic& topic : topics) {
             reader.subscribed_topics.insert(topic.id);
             input.partitions[topic.id] = topic.partitions;
         }
@@ -91,6 +101,11 @@ void ConsumerGroup::assign(WallTime wall, Draft& draft) const {
     draft.write(ConsumerGroupTargetAssignmentMetadataKey{id_},
                 ConsumerGroupTargetAssignmentMetadataValue{
                     epoch, fixes_.has(Fix::kip_1263) ? wall.value : 0});
+    // The events stay in memory until their records are committed, so they get no spare room.
+    std::size_t events = draft.turn.events.size() + 1;
+    for (const auto& [topic, partitions] : input.partitions)
+        events += static_cast<std::size_t>(partitions);
+    draft.turn.events.reserve(events);
     tell_assigned(assignment, assignor, draft);
 }
 
@@ -130,11 +145,8 @@ MemberAssignment ConsumerGroup::next_assignment(const std::string& member,
     const ConsumerGroupMember& reader = group.members.at(member);
     const bool follows_subscription = fixes_.has(Fix::kafka_19431);
     const auto known = state_.members.find(member);
-    const bool has_resubscribed =
-        follows_subscription &&
-        (known == state_.members.end() ||
-         known->second.metadata.subscribed_topic_names != reader.metadata.subscribed_topic_names ||
-         known->second.metadata.subscribed_topic_regex != reader.metadata.subscribed_topic_regex);
+    const bool has_resubscribed = follows_subscription && (known == state_.members.end() ||
+                                                           !subscribe_alike(known->second, reader));
     MemberAssignment before = reader.assignment;
     if (before.is_reconciled_to(group.target_epoch) && !has_resubscribed) return before;
     // It has nothing any more (check_epoch), and begins from there.
@@ -180,13 +192,8 @@ std::vector<std::string> ConsumerGroup::resolve(const std::string& pattern) cons
 
 std::set<std::string> ConsumerGroup::subscribed_topics(const ConsumerGroupState& state) const {
     std::set<std::string> names;
-    std::set<std::string> patterns;
-    for (const auto& [id, member] : state.members) {
-        names.insert(member.metadata.subscribed_topic_names.begin(),
-                     member.metadata.subscribed_topic_names.end());
-        if (const auto& pattern = member.metadata.subscribed_topic_regex) patterns.insert(*pattern);
-    }
-    for (const std::string& pattern : patterns)
+    for (const auto& [topic, members] : state.topic_subscribers) names.insert(topic);
+    for (const auto& [pattern, members] : state.pattern_subscribers)
         for (std::string& topic : resolve(pattern)) names.insert(std::move(topic));
     return names;
 }
