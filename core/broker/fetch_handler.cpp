@@ -106,15 +106,19 @@ bool FetchHandler::take_apart(const Request& request, Fetch& fetch) {
     fetch.max_wait_ms = body->max_wait_ms;
     fetch.asked_max_bytes = body->max_bytes;
     fetch.asked_min_bytes = body->min_bytes;
-    fetch.asked.clear();
-    fetch.slots.clear();
+    // The previous request's entries are overwritten, which costs less than new ones.
+    std::size_t count = 0;
     for (const FetchRequest::FetchTopic& topic : body->topics)
         for (const FetchRequest::FetchPartition& partition : topic.partitions) {
-            Asked& asked = fetch.asked.emplace_back();
+            if (count == fetch.asked.size()) fetch.asked.emplace_back();
+            Asked& asked = fetch.asked[count++];
             asked.topic = static_cast<std::uint32_t>(&topic - body->topics.data());
             ask(request, *body, topic, partition, asked);
-            if (asked.partition != nullptr) fetch.slots.push_back(asked.partition->slot());
         }
+    fetch.asked.resize(count);
+    fetch.slots.clear();
+    for (const Asked& asked : fetch.asked)
+        if (asked.partition != nullptr) fetch.slots.push_back(asked.partition->slot());
     std::ranges::stable_sort(fetch.slots);  // a merge sort, because they come in long runs
     fetch.slots.erase(std::unique(fetch.slots.begin(), fetch.slots.end()), fetch.slots.end());
     fetch.topics = std::move(body->topics);
@@ -144,6 +148,7 @@ void FetchHandler::ask(const Request& request, const FetchRequest& body,
     asked.partition = by_id ? replicas_.find(topic.topic_id, partition.partition)
                             : replicas_.find(topic.topic, partition.partition);
     if (asked.partition != nullptr && !request.may_use_topic) return;
+    asked.found = {};
     const TopicImage* known =
         by_id ? image_.find_topic(topic.topic_id) : image_.find_topic(topic.topic);
     // A consumer's unknown ID has no name to authorize.
@@ -171,6 +176,7 @@ void FetchHandler::read(Fetch& fetch, bool peek) {
     fetch.bytes = 0;
     fetch.is_urgent = false;
     fetch.is_at_end = true;
+    for (const PartitionSlot slot : fetch.slots) replicas_.at(slot).prefetch();
     for (Asked& asked : fetch.asked) {
         FetchAnswer& found = asked.found;
         Partition* const partition = asked.partition;
@@ -180,7 +186,8 @@ void FetchHandler::read(Fetch& fetch, bool peek) {
             const Offset lso = partition->last_stable_offset();
             if (partition->fetch_at_end(asked.question, peek, now)) {
                 if (found.hw == hw && found.lso == lso && found.log_start_offset == start &&
-                    !found.diverging && found.error == ErrorCode::none && found.records.empty())
+                    !found.diverging && found.error == ErrorCode::none && found.records.empty() &&
+                    found.preferred_replica == no_broker)
                     continue;
                 found = {.hw = hw, .log_start_offset = start, .lso = lso};
                 fetch.response.clear();

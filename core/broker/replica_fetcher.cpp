@@ -186,6 +186,7 @@ void ReplicaFetcher::on_answer(const Answer<FetchResponse>& answer) {
         wake_.arm(context_.options.config.replica_fetch_backoff);
         return;
     }
+    for (const Sent& sent : sent_) context_.replicas.at(sent.slot).prefetch();
     bool news = false;
     // The answer has the order of the request; there may be thousands.
     auto asked = sent_.cbegin();

@@ -204,6 +204,11 @@ public:
     /// Base offset of the segment that has `offset`, or will have it. Pre: it is not below the
     /// log's start.
     Offset segment_base(Offset offset) const { return segments_[segment_holding(offset)]->base(); }
+    /// See `Partition::prefetch`.
+    [[gnu::always_inline]] void prefetch() const {
+        __builtin_prefetch(epochs_.entries().data());
+        __builtin_prefetch(&log_end_);
+    }
     std::int64_t size_bytes() const;
     /// Bytes of the batches in [from, to): what a fetch would find. No input or output.
     std::int64_t bytes_between(Offset from, Offset to) const;
@@ -351,6 +356,8 @@ private:
     std::string directory_;
     trace::Partition traced_;
     LeaderEpochCache epochs_;
+    Offset log_start_;  // next to the epochs, because every fetch reads all three
+    Offset log_end_;
     ProducerStateManager producers_;
     TransactionIndex aborted_;
     std::vector<std::unique_ptr<Segment>> segments_;
@@ -359,8 +366,6 @@ private:
     Mark floor_;
     std::vector<Mark> marks_;
     std::vector<Offset> snapshots_;  ///< offsets of the snapshot files, ascending
-    Offset log_start_;
-    Offset log_end_;
     Offset recovery_point_;
     Instant flushed_at_;  ///< when the recovery point moved last
     std::optional<LogError> failure_;

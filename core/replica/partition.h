@@ -197,6 +197,15 @@ public:
     Log& log() { return log_; }
     /// As the leader knows them.
     std::span<const FollowerProgress> followers() const { return followers_; }
+    /// Loads what a fetch reads into the CPU's cache. A short loop over hundreds of partitions
+    /// overlaps these loads, where the fetch itself would wait for each in turn. GCC drops a call
+    /// that only prefetches, unless it is inlined.
+    [[gnu::always_inline]] void prefetch() const {
+        if (role_ == ReplicaRole::idle) return;  // its log may be gone
+        log_.prefetch();
+        __builtin_prefetch(&news_.proposal);
+        __builtin_prefetch(followers_.data());
+    }
 
     /// Acts by what the metadata says; older partition epochs change nothing.
     void apply(const PartitionAssignment& assignment);
@@ -351,10 +360,10 @@ private:
     ErrorCode gone_ = ErrorCode::none;  ///< what whoever asks is told, once it is served no more
     BrokerId leader_ = no_broker;
     LeaderEpoch leader_epoch_ = no_leader_epoch;
+    PartitionNews news_;
     Offset epoch_start_;  ///< as leader: our log's end when we began to lead
     IsrState isr_;
     std::vector<FollowerProgress> followers_;  ///< as leader: all other replicas
-    PartitionNews news_;
     Bytes scratch_;
     std::int32_t appends_since_digest_ = 0;
     std::optional<Offset> reported_lso_;  ///< while it is below the high watermark
