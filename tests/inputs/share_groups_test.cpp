@@ -57,6 +57,13 @@ TEST_F(ShareGroups, a_scenario_with_all_defaults_has_the_same_trace) {
                 HasSubstr(output.text.substr(output.text.find("trace "), 22)));
 }
 
+TEST_F(ShareGroups, the_delivery_limit_rules_out_a_guarantee_against_loss) {
+    const Output output = with({}, "run -v");
+    EXPECT_EQ(output.exit, 0);
+    EXPECT_THAT(output.text,
+                testing::ContainsRegex("lost-delivery[^\n]*not guaranteed[^\n]*delivery limit"));
+}
+
 TEST_F(ShareGroups, a_group_starts_at_the_end_by_default) {
     EXPECT_EQ(with({.group = ""}).exit, 1);
     EXPECT_THAT(with({.group = ""}, "explain").text,

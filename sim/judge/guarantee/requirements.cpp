@@ -36,6 +36,12 @@ bool is_unread(Path path) {
         [&](const GroupTerms& group) { return group.topics.contains(path.topic); });
 }
 
+template <bool (*Applies)(Path) = always>
+Allowance has_no_delivery_limit(Path path) {
+    return unmet_if(path.group->is_share && Applies(path), because::delivery_limit_reached,
+                    path.group->name);
+}
+
 template <Obstacle ProducerTerms::* Property, bool (*Applies)(Path) = always>
 Allowance producer(Path path) {
     const Obstacle why = path.producer->*Property;
@@ -187,6 +193,7 @@ constexpr std::string_view handles =
     "The application does not ignore failed sends, and ends its transactions.";
 constexpr std::string_view earliest =
     "The group has `auto.offset.reset=earliest`, or seeks to the beginning.";
+constexpr std::string_view no_limit = "The group is not a share group, which has a delivery limit.";
 constexpr std::string_view no_tombstones = "A compacted topic gets no tombstones.";
 constexpr std::string_view commits_done =
     "The consumer is in a group, and commits only processed records.";
@@ -239,6 +246,8 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
     {{lost_delivery, nonmonotonic_poll, poll_skip}, Of::read_topic, is_durable, durable<>,
      Needs::incident},
     {{lost_effect}, Of::read_topic, is_durable, durable<processes>, Needs::incident},
+    {{lost_delivery}, Of::group, no_limit, has_no_delivery_limit<>, Needs::incident},
+    {{lost_effect}, Of::group, no_limit, has_no_delivery_limit<processes>, Needs::incident},
     {{dup_effect}, Of::group,
      "Without an inbox: the requirements of `dup-log` hold for everything upstream, and "
      "transactional records are read with `read_committed`.", input_is_unique},
