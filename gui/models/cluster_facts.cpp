@@ -87,7 +87,9 @@ std::vector<Fact> factsOfGroup(Workspace& workspace, const sim::GroupView& group
         if (!whole && owned.assigned != client) continue;
         Fact row = rows.partition(owned.partition, lag(rows, moment, owned));
         if (owned.committed)
-            rows.under(row, rows.say({"Committed", "已提交"}),
+            rows.under(row,
+                       owned.share.start.is_known() ? rows.say({"Start offset", "起始偏移量"})
+                                                    : rows.say({"Committed", "已提交"}),
                        QString::number(owned.committed->value), {});
         if (whole && owned.assigned != trace::Name{})
             rows.under(row, rows.say({"Assigned to", "由谁读取"}), rows.name(owned.assigned),

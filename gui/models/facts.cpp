@@ -5,6 +5,7 @@
 #include "sim/judge/trace/batch_identity.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/packed_event.h"
+#include "sim/scenario/share_groups.h"
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/timeline.h"
 #include "sim/tell/scene/visible.h"
@@ -275,11 +276,14 @@ void Finder::application(trace::Name node) {
 }
 
 void Finder::consumer(trace::Name node) {
+    const bool has_position = sim::scenario::has_position(story_, names_.text(node));
     for (const sim::ConsumedView& consumed : view_.consumed()) {
         if (consumed.node != node) continue;
-        Fact& row = add({"Position in", "消费位置"},
-                        consumed.position ? number(consumed.position->value) : QStringLiteral("—"),
-                        partitionId(textOf(consumed.partition, names_)));
+        Fact& row =
+            add(has_position ? Bilingual{"Position in", "消费位置"} : Bilingual{"Reads", "读取"},
+                has_position && consumed.position ? number(consumed.position->value)
+                                                  : QStringLiteral("—"),
+                partitionId(textOf(consumed.partition, names_)));
         row.name += QStringLiteral(" ") + partition(consumed.partition);
         const auto part = [&](Bilingual what, const QString& value) {
             row.parts.push_back({say(what), value, {}, trace::no_event, {}});

@@ -70,7 +70,19 @@ private:
         return only_polls ? fmt::format("{} {}", say({"polled", "已取得"}), polled)
                           : fmt::format("{} {}", say({"processed", "已处理"}), processed);
     }
+    std::string offset_text(core::Offset offset) const {
+        return fmt::format("{} {}",
+                           row_.is_share_group() ? say({"start offset", "起始偏移量"})
+                                                 : say({"committed", "已提交"}),
+                           offset.value);
+    }
     std::string position_text() const {
+        if (row_.is_share_group()) {
+            std::int64_t locked = 0;
+            for (const SharedRecords& one : row_.owned->share.records)
+                if (one.state == SharedRecords::State::locked) locked += one.end - one.first;
+            return fmt::format("{} {}", say({"locked", "已锁定"}), locked);
+        }
         if (const auto position = row_.position())
             return fmt::format("{} {}", say({"position", "位置"}), position->value);
         return std::string(row_.offline ? say({"position gone", "位置已丢"})
@@ -181,7 +193,7 @@ private:
         const double y = row_.rect.y;
         const EntityIndex mark = easel_.entity(
             EntityKind::mark, "mark:committed:" + id_, {x - 4, y - 2, 8, plan_.small * 1.7},
-            fmt::format("{} {}", say({"committed", "已提交"}), committed->value),
+            offset_text(*committed),
             std::string(
                 say({"where the group resumes after a restart", "重启之后，组从这里继续"})));
         easel_.line({x, y - 2}, {x, y + plan_.small * 1.5},
@@ -197,7 +209,7 @@ private:
         if (!committed)
             return std::string(plan_.is_narrow ? say({"committed –", "已提交 –"})
                                                : say({"no offset committed", "尚未提交偏移量"}));
-        std::string text = fmt::format("{} {}", say({"committed", "已提交"}), committed->value);
+        std::string text = offset_text(*committed);
         if (const auto lag = lag_of(moment_, *row_.owned); lag && !plan_.is_narrow)
             text += fmt::format("   {} {}", say({"lag", "落后"}), lag->records);
         return text;

@@ -1,4 +1,5 @@
 #include "sim/tell/scene/membership.h"
+#include "sim/judge/view/group_lag.h"
 
 #include <algorithm>
 #include <array>
@@ -69,7 +70,7 @@ std::optional<Lag> lag_of(const Moment& moment, const GroupPartitionView& partit
         if (replica.partition != partition.partition || replica.role != ReplicaRole::leader)
             continue;
         Lag lag;
-        lag.records = std::max<std::int64_t>(replica.hw - *partition.committed, 0);
+        lag.records = group_lag(partition, *partition.committed, replica.hw);
         const std::size_t next = replica.log.lower_bound(*partition.committed);
         if (lag.records > 0 && next < replica.log.size())
             lag.time = std::max(moment.time - replica.log[next].written, core::Duration{});

@@ -1,5 +1,6 @@
 #include "sim/tell/scene/ownership.h"
 
+#include "sim/scenario/share_groups.h"
 #include "sim/tell/scene/cards.h"
 #include "sim/tell/scene/easel.h"
 #include "sim/tell/scene/logs_plan.h"
@@ -139,10 +140,13 @@ public:
         easel_.box(card_, unit_ * 0.8, {theme_.panel}, {theme_.hairline, 1});
         card_ = card_.inset(unit_ * 0.8);
         if (rows_.empty()) {
-            easel_.text(
-                card_,
-                easel_.say({"No group member owns a partition yet.", "还没有组成员分到分区。"}),
-                style(1, theme_.quiet, Align::centre));
+            easel_.text(card_,
+                        scenario::has_share_consumers(moment_.scenario)
+                            ? easel_.say({"Share consumers lock records, and own no partitions.",
+                                          "共享消费者锁定消息，不独占分区。"})
+                            : easel_.say({"No group member owns a partition yet.",
+                                          "还没有组成员分到分区。"}),
+                        style(1, theme_.quiet, Align::centre));
             return std::move(easel_).finish();
         }
         double label = 0;

@@ -160,12 +160,12 @@ private:
             return;
         }
         const std::string text = pad_.say("lag {}", "积压 {}", lag);
-        pad_.write(
-            line,
-            {committed ? pad_.say("committed {}, {}", "已提交 {}，{}", committed->value, text)
-                       : text,
-             text},
-            pad_.quiet());
+        pad_.write(line,
+                   {committed && !reader_.is_share
+                        ? pad_.say("committed {}, {}", "已提交 {}，{}", committed->value, text)
+                        : text,
+                    text},
+                   pad_.quiet());
     }
 
     /// At the right edge: a number if the row has room for one, and otherwise a bar.

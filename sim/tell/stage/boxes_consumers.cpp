@@ -98,10 +98,12 @@ private:
         }
     }
 
-    /// The title is about the lock that expires first. The effects layer has its own cards.
-    Shelf locks_of(const GroupView& group, trace::Name member) const {
-        Shelf shelf{.title = pad_.say("No locks", "没有锁"),
-                    .rows = pad_.shows(Layer::effects) ? 0 : 1};
+    /// The effects layer has its own cards.
+    int lock_rows() const { return pad_.shows(Layer::effects) ? 0 : 1; }
+
+    /// The title is about the lock that expires first.
+    std::optional<Shelf> locks_of(const GroupView& group, trace::Name member) const {
+        Shelf shelf{.rows = lock_rows()};
         core::Instant first = core::Instant::never();
         for (const GroupPartitionView& partition : group.partitions)
             for (const SharedRecords& one : partition.share.records) {
@@ -117,6 +119,7 @@ private:
                                    source_.label(shelf.cards[place].record),
                                    one.seconds_left(source_.time), one.deliveries);
             }
+        if (shelf.title.empty()) return std::nullopt;
         return shelf;
     }
 
@@ -134,11 +137,18 @@ private:
                 owned.push_back(std::exchange(topic, one.partition.topic) == one.partition.topic
                                     ? fmt::to_string(one.partition.index)
                                     : source_.text(one.partition));
-        if (std::ranges::count(group->members, node->name, &MemberView::client) == 0)
+        const bool is_member =
+            std::ranges::count(group->members, node->name, &MemberView::client) > 0;
+        if (!is_member)
             box.shelves.push_back(
                 {pad_.say("Not in the group", "不在组里"), Need::wanted, Tone::strong});
+        // Locks belong to the share session, which can outlast the membership.
+        if (auto locks = locks_of(*group, node->name))
+            box.shelves.push_back(*std::move(locks));
+        else if (!is_member)
+            return;
         else if (reader_.is_share)
-            box.shelves.push_back(locks_of(*group, node->name));
+            box.shelves.push_back({.title = pad_.say("No locks", "没有锁"), .rows = lock_rows()});
         else if (owned.empty())
             box.shelves.push_back({pad_.say("No partition", "没有分区")});
         else if (reader_.members.size() > 1 || source_.partitions().size() > 1)

@@ -1,4 +1,5 @@
 #include "sim/tell/stage/source.h"
+#include "sim/judge/view/group_lag.h"
 
 #include <fmt/ranges.h>
 
@@ -60,8 +61,10 @@ std::optional<core::Offset> Source::committed(const Cast::Reader& reader,
 std::int64_t Source::lag(const Cast::Reader& reader, trace::Partition partition) const {
     const ReplicaView* log = view.log_of(partition);
     if (log == nullptr) return 0;
-    return std::max<std::int64_t>(log->hw - committed(reader, partition).value_or(log->log_start),
-                                  0);
+    const GroupView* state = group(reader);
+    const GroupPartitionView* own = state != nullptr ? state->partition(partition) : nullptr;
+    if (own == nullptr) return group_lag({}, log->log_start, log->hw);
+    return group_lag(*own, own->committed.value_or(log->log_start), log->hw);
 }
 
 std::vector<trace::Partition> Source::partitions() const {

@@ -2,6 +2,7 @@
 // up to there, the logs read as the auditor would read them now.
 
 #include "sim/judge/view/batch_records.h"
+#include "sim/judge/view/group_lag.h"
 #include "sim/run/builder.h"
 #include "sim/teach/lesson/model/caption.h"
 #include "sim/teach/lesson/model/figure_value.h"
@@ -159,7 +160,7 @@ std::optional<std::int64_t> lag_of(const Value& value, const Cursor& cursor) {
         if (!own.committed) continue;
         for (const ReplicaView& replica : cursor.view.replicas())
             if (replica.partition == own.partition && replica.role == ReplicaRole::leader)
-                lag = lag.value_or(0) + std::max<std::int64_t>(replica.hw - *own.committed, 0);
+                lag = lag.value_or(0) + group_lag(own, *own.committed, replica.hw);
     }
     return lag;
 }

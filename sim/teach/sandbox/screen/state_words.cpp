@@ -56,11 +56,8 @@ std::string Words::role(std::string_view name, const Topic& topic) const {
     }
     std::vector<int> owned, followed;
     if (name.starts_with("consumer")) {
-        for (const GroupView& group : view.groups())
-            if (view.names().text(group.protocol) == "simple" &&
-                std::ranges::count(group.members, known->name, &MemberView::client) > 0)
-                return say("Locks single records, not partitions.",
-                           "锁定的是单条消息，而不是分区。");
+        if (sandbox_.deployment().is_share_consumer(name))
+            return say("Locks single records, not partitions.", "锁定的是单条消息，而不是分区。");
         for (const GroupView& group : view.groups())
             for (const GroupPartitionView& one : group.partitions)
                 if (one.held_by == known->name) owned.push_back(one.partition.index);

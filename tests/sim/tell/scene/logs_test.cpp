@@ -44,6 +44,14 @@ TEST(Logs, leader_stands_first_and_every_replica_says_where_it_is) {
     EXPECT_EQ(list.find("partition:__cluster_metadata/0"), nullptr);
 }
 
+TEST(Logs, a_share_group_lags_only_by_its_unfinished_records) {
+    Film film(scenario_file("groups/share-lock-expires"));
+    // The second of three records is still locked, and the third is accepted.
+    const DrawList list = picture(film.at(core::Instant{} + core::seconds(20)));
+    EXPECT_EQ(texts(list, "start offset 1   lag 1"), 1U);
+    EXPECT_EQ(texts(list, "locked 1   processed 2"), 1U);
+}
+
 TEST(Logs, three_replicas_leave_room_for_the_consumer_in_a_small_window) {
     Film film(scenario_file("duplicates/dup-lost-response"));
     const DrawList list = picture(film.at(film.end()), {1280, 192});

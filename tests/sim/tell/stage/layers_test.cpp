@@ -200,6 +200,16 @@ TEST(Layers, the_copy_path_is_that_of_the_run) {
     }
 }
 
+TEST(Layers, a_share_consumer_shows_its_lock_after_its_session_has_expired) {
+    Film film(source_path("tests/inputs/files/paused-share-member.yaml"));
+    const auto words_at = [&](int second) {
+        return words_in(layered(film.at(core::Instant{} + core::seconds(second))), "node:billing");
+    };
+    EXPECT_THAT(words_at(20), AllOf(HasSubstr("Lock"), Not(HasSubstr("Not in the group"))));
+    EXPECT_THAT(words_at(65), AllOf(HasSubstr("Lock"), HasSubstr("Not in the group")));
+    EXPECT_THAT(words_at(80), Not(HasSubstr("Lock")));
+}
+
 TEST(Layers, side_effects_have_chinese_names) {
     Film film = library_film("basics/life-of-a-record");
     EXPECT_THAT(words_in(stage::draw(film.at(film.end()), {projector_theme(), "zh", {682, 400}})),
