@@ -158,9 +158,10 @@ std::optional<std::int64_t> lag_of(const Value& value, const Cursor& cursor) {
     std::optional<std::int64_t> lag;
     for (const GroupPartitionView& own : group->partitions) {
         if (!own.committed) continue;
+        const core::Offset committed = *own.committed;
         for (const ReplicaView& replica : cursor.view.replicas())
             if (replica.partition == own.partition && replica.role == ReplicaRole::leader)
-                lag = lag.value_or(0) + group_lag(own, *own.committed, replica.hw);
+                lag = lag.value_or(0) + group_lag(own, committed, replica.hw);
     }
     return lag;
 }
