@@ -5,7 +5,6 @@
 #include "sim/judge/trace/batch_identity.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/packed_event.h"
-#include "sim/scenario/share_groups.h"
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/timeline.h"
 #include "sim/tell/scene/visible.h"
@@ -276,7 +275,8 @@ void Finder::application(trace::Name node) {
 }
 
 void Finder::consumer(trace::Name node) {
-    const bool has_position = sim::scenario::has_position(story_, names_.text(node));
+    const auto* client = story_.client(names_.text(node));
+    const bool has_position = client == nullptr || !client->consumer || !client->consumer->is_share;
     for (const sim::ConsumedView& consumed : view_.consumed()) {
         if (consumed.node != node) continue;
         Fact& row =

@@ -1,4 +1,5 @@
 #pragma once
+// A group's lag in one partition, as Kafka's command-line tools count it.
 
 #include "sim/judge/view/cluster_view.h"
 
