@@ -1,6 +1,7 @@
 #include "sim/tell/scene/text_metrics.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <iterator>
 #include <span>
@@ -65,6 +66,14 @@ bool opens(char32_t sign) {
     return opening.contains(sign);
 }
 
+/// Is this space between a number and its unit, as in "13 ms"?
+bool joins_quantity(std::string_view text, std::size_t space) {
+    constexpr std::array units{"µs", "ms", "s", "min", "h", "B", "KiB", "MiB", "GiB"};
+    if (space == 0 || text[space - 1] < '0' || text[space - 1] > '9') return false;
+    text.remove_prefix(space + 1);
+    return std::ranges::count(units, text.substr(0, text.find_first_of(" ,.:;)/"))) > 0;
+}
+
 /// Length of the longest beginning of `text` that is at most `width` wide.
 std::size_t fitting(std::string_view text, const TextStyle& style, double width) {
     std::string_view rest = text;
@@ -92,7 +101,10 @@ std::size_t line_end(std::string_view text, const TextStyle& style, double width
         const bool at_wide = at > 0 && last != ' ' && (is_wide(sign) || is_wide(last)) &&
                              !closes(sign) && !opens(last);
         const bool behind_space = last == ' ';
-        if (at > 0 && (at_space || at_wide || behind_space)) best = at;
+        // With no earlier place to break, that space is still better than the middle of a word.
+        const bool is_joined =
+            best > 0 && (at_space || behind_space) && joins_quantity(text, at_space ? at : at - 1);
+        if (at > 0 && (at_space || at_wide || behind_space) && !is_joined) best = at;
         last = sign;
     }
     if (best > 0) return best;

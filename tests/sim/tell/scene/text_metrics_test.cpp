@@ -38,6 +38,15 @@ TEST(TextMetrics, lines_break_at_spaces_and_between_ideographs) {
     EXPECT_EQ(lines, (std::vector<std::string>{"消息已经写", "入，响应丢", "失。"}));
 }
 
+TEST(TextMetrics, a_number_stays_with_its_unit) {
+    using Lines = std::vector<std::string>;
+    const double width = text_width("waits for 13 ", plain);
+    EXPECT_EQ(wrap("waits for 13 s, then", plain, width), (Lines{"waits for", "13 s, then"}));
+    EXPECT_EQ(wrap("waits for 13 ms", plain, width), (Lines{"waits for", "13 ms"}));
+    EXPECT_EQ(wrap("waits for 13 sends", plain, width), (Lines{"waits for 13", "sends"}));
+    EXPECT_EQ(wrap("13 ms", plain, text_width("13 m", plain)), (Lines{"13", "ms"}));
+}
+
 TEST(TextMetrics, too_many_lines_end_in_an_ellipsis) {
     const auto lines = wrap("one two three four five six seven", plain, 100, 2);
     ASSERT_EQ(lines.size(), 2u);
