@@ -80,6 +80,25 @@ await runTests(site, {
     await shoot(page, 'sandbox-phone-settings')
   }),
 
+  'a link shows a share group and its locks on a phone': async () => {
+    let link
+    await site.visit('', laptop, async page => {
+      for (const control of ['consumers:+', 'more']) {
+        await press(page, `button:${control}`)
+        await entity(page, 'node:consumer-2').waitFor()
+      }
+      await press(page, 'button:group-type:share')
+      await described(page, 'button:group-type:share', /selected/)
+      link = await sharedLink(page)
+    })
+    await site.visit(link, phone, async page => {
+      await press(page, 'button:play')
+      await button(page, /Lock: \d+ s left, delivery 1/).waitFor()
+      await assertFits(page)
+      await shoot(page, 'share-group-phone')
+    })
+  },
+
   'keys alone crash a broker and undo it': () => site.visit('', desktop, async page => {
     await entity(page, 'node:broker-1').waitFor()
     await page.keyboard.press('1')

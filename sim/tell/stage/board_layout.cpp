@@ -19,6 +19,7 @@ constexpr double narrow_below = 1000;
 constexpr double narrow_producers = 112;
 constexpr double narrow_consumers = 176;
 constexpr double upright_width = 406;
+constexpr double lock_row_height = Pad::two_lines + 12;
 
 double count_of(const auto& things) {
     return static_cast<double>(std::max<std::size_t>(things.size(), 1));
@@ -145,9 +146,13 @@ double upright_producers_height(const Pad& pad, const Board& board) {
 double upright_consumers_height(const Pad& pad, const Board& board) {
     // Below its rows, a group shows its members that own nothing.
     if (board.is_level) return Board::header + std::min(68 * count_of(board.rows), 344.0) + 34;
-    return board.consumers.empty()
-               ? 0
-               : std::min(least_height(pad, board.consumers, upright_width - 20), 320.0);
+    if (board.consumers.empty()) return 0;
+    double height = std::min(least_height(pad, board.consumers, upright_width - 20), 320.0);
+    // The sandbox scrolls, so it can keep a row for each member's locks.
+    for (const Cast::Reader& reader : pad.source.cast.readers)
+        if (pad.source.is_live && reader.is_share)
+            height += lock_row_height * static_cast<double>(reader.members.size());
+    return height;
 }
 
 }  // namespace

@@ -286,6 +286,19 @@ TEST_F(SandboxTest, a_group_switches_to_a_share_group_and_back) {
     EXPECT_GT(run().ledger().processed(), 5);
 }
 
+TEST_F(SandboxTest, a_phone_shows_the_locks_of_every_share_consumer) {
+    press({"button:group-type:share"});
+    for (int members = 2; members <= 4; ++members) {
+        press({"button:consumers:+"});
+        wait(20);
+        const auto list = screen.draw_upright(sim::scene::light_theme(), "en", 390);
+        const auto is_lock = [](const sim::scene::Item& item) {
+            return item.text.starts_with("Lock on") || item.text == "No locks";
+        };
+        EXPECT_EQ(std::ranges::count_if(list.items, is_lock), members);
+    }
+}
+
 TEST_F(SandboxTest, no_text_is_cut_in_either_language) {
     press({"button:drop-response", "node:producer-1", "button:pause", "node:broker-2"});
     for (int second = 0; second < 20; ++second) {
