@@ -80,7 +80,7 @@ await runTests(site, {
     await shoot(page, 'sandbox-phone-settings')
   }),
 
-  'a link shows a share group and its locks on a phone': async () => {
+  'a share group continues from a link, on a phone': async () => {
     let link
     await site.visit('', laptop, async page => {
       for (const control of ['consumers:+', 'more']) {
@@ -93,7 +93,8 @@ await runTests(site, {
     })
     await site.visit(link, phone, async page => {
       await press(page, 'button:play')
-      await button(page, /Lock: \d+ s left, delivery 1/).waitFor()
+      await described(page, 'group:0', /^Share group.*members: 2/)
+      await described(page, 'button:score:processed', /processed, [1-9]/)
       await assertFits(page)
       await shoot(page, 'share-group-phone')
     })
