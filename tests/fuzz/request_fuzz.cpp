@@ -30,6 +30,7 @@ sim::scenario::Scenario cluster() {
     auto loaded = sim::scenario::load(R"(scenario: open
 title: Open to anybody
 cluster:
+  version: "4.4"  # the default version rejects newer requests unread, such as ShareFetch
   brokers: 1
   topics: {orders: {partitions: 2, replicas: [[1], [1]]}}
 clients: {}
