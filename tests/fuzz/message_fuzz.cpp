@@ -2,12 +2,14 @@
 // version; what decodes must encode again to something that decodes equal.
 
 #include "core/protocol/messages.h"
+#include "tests/fuzz/round_trip.h"
 
 #include <cstdint>
 
 namespace {
 
 using namespace brokerscope::core;
+using brokerscope::test::is_unchanged;
 
 std::int16_t version_of(const Api& api, std::uint8_t choice) {
     const int count = api.version_max - api.version_min + 1;
@@ -22,9 +24,10 @@ void fuzz_request(const SharedBytes& frame, std::int16_t version) {
         return;
     }
     const RequestHeader header{Request::api, version, 1, std::nullopt};
-    const SharedBytes again{encode_request(header, *read)};
+    const auto encode = [&](const Request& body) { return encode_request(header, body); };
+    const SharedBytes again{encode(*read)};
     const auto second = decode_request<Request>(again);
-    ASSERT(second && second->body == *read);
+    ASSERT(second && is_unchanged(*read, second->body, encode));
 }
 
 template <class Response>
@@ -34,9 +37,12 @@ void fuzz_response(const SharedBytes& frame, std::int16_t version) {
         ASSERT(read.error().position <= frame.size());
         return;
     }
-    const SharedBytes again{encode_response(read->header, read->body, version)};
+    const auto encode = [&](const Response& body) {
+        return encode_response(read->header, body, version);
+    };
+    const SharedBytes again{encode(read->body)};
     const auto second = decode_response<Response>(again, version);
-    ASSERT(second && second->body == read->body);
+    ASSERT(second && is_unchanged(read->body, second->body, encode));
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // Anything as the value of a record of the metadata log.
 
 #include "core/protocol/metadata_records.h"
+#include "tests/fuzz/round_trip.h"
 
 #include <cstdint>
 
@@ -14,6 +15,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         return 0;
     }
     const auto again = decode_metadata_record(encode_metadata_record(*read));
-    ASSERT(again && *again == *read);
+    const auto encode = [](const auto& record) { return encode_metadata_record(record); };
+    ASSERT(again && brokerscope::test::is_unchanged(*read, *again, encode));
     return 0;
 }
