@@ -64,6 +64,19 @@ TEST(Caption, a_group_has_its_committed_offset_and_its_lag) {
     EXPECT_EQ(told(reader.at(reader.size() - 1).id), "5 0");
 }
 
+TEST(Caption, a_share_consumer_has_no_position) {
+    const std::string file = source_path("scenarios/groups/share-lock-expires.yaml");
+    const auto prepared = prepare(load_lessons(read_file(file), file)->front());
+    ASSERT_TRUE(prepared) << prepared.error();
+    const Recording& recording = *(*prepared)->runs[0];
+    TraceReader reader(recording.store());
+    const StandingRun run(recording, reader.at(reader.size() - 1).id);
+    const auto caption =
+        parse_caption("{position(billing-1, orders/0)} {committed(billing, orders/0)}");
+    ASSERT_TRUE(caption) << caption.error();
+    EXPECT_EQ(plain(runs_of(*caption, &run.cursor, the_glossary(), "en")), "— 3");
+}
+
 TEST(Caption, links_carry_their_term_and_its_name) {
     const auto caption = parse_caption("The [[high-watermark]] and the [[isr|set]].");
     ASSERT_TRUE(caption);
