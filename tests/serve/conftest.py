@@ -12,7 +12,8 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 EXECUTABLE = os.environ["BROKERSCOPE_EXECUTABLE"]
-sys.path += map(str, ROOT.glob("build/tools/clients/python/lib/*/site-packages"))
+# The pinned clients go first: Debian's confluent-kafka, which the README uses, has no ACL API.
+sys.path[:0] = map(str, ROOT.glob("build/tools/clients/python/lib/*/site-packages"))
 
 
 class Server:
