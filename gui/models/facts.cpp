@@ -275,14 +275,14 @@ void Finder::application(trace::Name node) {
 }
 
 void Finder::consumer(trace::Name node) {
-    const auto* client = story_.client(names_.text(node));
-    const bool has_position = client == nullptr || !client->consumer || !client->consumer->is_share;
+    const sim::NodeView* client = view_.node(node);
+    const bool is_share = client != nullptr && client->is_share_consumer;
     for (const sim::ConsumedView& consumed : view_.consumed()) {
         if (consumed.node != node) continue;
+        const bool has_position = consumed.position || !is_share;
         Fact& row =
             add(has_position ? Bilingual{"Position in", "消费位置"} : Bilingual{"Reads", "读取"},
-                has_position && consumed.position ? number(consumed.position->value)
-                                                  : QStringLiteral("—"),
+                consumed.position ? number(consumed.position->value) : QStringLiteral("—"),
                 partitionId(textOf(consumed.partition, names_)));
         row.name += QStringLiteral(" ") + partition(consumed.partition);
         const auto part = [&](Bilingual what, const QString& value) {

@@ -12,12 +12,6 @@ inline bool is_share_consumer(const Client& client) {
     return client.consumer && client.consumer->is_share;
 }
 
-/// A share consumer has no position: the leader chooses its records.
-inline bool has_position(const Scenario& scenario, std::string_view consumer) {
-    const Client* client = scenario.client(consumer);
-    return client == nullptr || !is_share_consumer(*client);
-}
-
 /// Does any client belong to a share group, or to the one with this name?
 inline bool has_share_consumers(const Scenario& scenario, std::string_view group = {}) {
     return std::ranges::any_of(scenario.clients, [&](const Client& client) {

@@ -97,6 +97,7 @@ struct ViewFold {
         for (ConsumedView& read : view.consumed_)
             if (read.node == event.node) {
                 read.position.reset();
+                read.share_poll_end.reset();
                 read.in_work.clear();
                 read.failing.reset();
                 read.tries = 0;
@@ -494,13 +495,19 @@ struct ViewFold {
     void operator()(const trace::AlarmRaised& fact) { producer().alarms += fact.count; }
     void operator()(const trace::ApplicationStopped&) { node().gave_up = true; }
 
+    void operator()(const trace::ShareAcquired& fact) {
+        const std::uint32_t place = view.node_at_.find(key_of(fact.client));
+        if (place != core::FlatMap::none) view.nodes_[place].is_share_consumer = true;
+    }
     void operator()(const trace::PositionReset& fact) {
         consumed(fact.partition).position = fact.to;
     }
     void operator()(const trace::TxnSkipped& fact) { consumed(fact.partition).position = fact.to; }
     void operator()(const trace::RecordPolled& fact) {
         ConsumedView& read = consumed(fact.partition);
-        read.position = fact.offset + fact.count;
+        // Real consumers of both kinds can use one client.id, so a known position stays one.
+        const bool has_position = read.position || !node().is_share_consumer;
+        (has_position ? read.position : read.share_poll_end) = fact.offset + fact.count;
         read.polled += fact.count;
         note_poll(read, fact, view);
     }

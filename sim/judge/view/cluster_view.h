@@ -41,7 +41,8 @@ struct NodeView {
     /// Of a running controller that is one of several.
     std::optional<trace::VoterState> voter = {};
     core::LeaderEpoch quorum_epoch = core::no_leader_epoch;
-    std::int64_t effects = 0;  ///< of a consumer, in all partitions
+    std::int64_t effects = 0;        ///< of a consumer, in all partitions
+    bool is_share_consumer = false;  ///< known once a leader has locked records for it
 };
 
 struct ConnectionView {
@@ -142,6 +143,7 @@ struct ConsumedView {
     trace::Name node;
     /// What it reads next. It lives in the memory of its process: nothing before that knows where
     /// to begin, and after it is gone or has given the partition up.
+    /// A share consumer has none, because the leader chooses its records.
     std::optional<core::Offset> position;
     std::int64_t polled = 0;
     std::int64_t processed = 0;
@@ -152,6 +154,8 @@ struct ConsumedView {
     std::vector<EffectRange> effects;
     /// Batches that it polled and the partition has lost. It may still process their records.
     std::vector<LogBatch> lost_batches;
+    /// Where the last poll of a share consumer ended. Its next poll can start before or after this.
+    std::optional<core::Offset> share_poll_end = {};
 };
 
 /// A client's request that a broker keeps until it can answer it: a Fetch until there are records,

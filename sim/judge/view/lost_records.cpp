@@ -64,8 +64,8 @@ void lose_records(ConsumedView& read, core::Offset end, const ClusterView& view)
 
     // Only the latest polls can still be waiting for a worker.
     constexpr std::int64_t waiting_max = 4096;
-    const core::Offset position = read.position.value_or(end);
-    for (core::Offset at = std::max(end, position - waiting_max); at < position;) {
+    const core::Offset polled = read.position.value_or(read.share_poll_end.value_or(end));
+    for (core::Offset at = std::max(end, polled - waiting_max); at < polled;) {
         const std::optional<LogBatch> known = lost_batch_at(read, at);
         if (!known) read.lost_batches.push_back(batch_or_unknown(view, read.partition, at));
         at = known.value_or(read.lost_batches.back()).end();

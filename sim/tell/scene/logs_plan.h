@@ -52,9 +52,8 @@ struct ReaderRow {
     Rect rect;
 
     bool is_share_group() const { return owned != nullptr && owned->share.start.is_known(); }
-    /// A share consumer has none: the leader chooses its records.
     std::optional<core::Offset> position() const {
-        return consumed == nullptr || is_share_group() ? std::nullopt : consumed->position;
+        return consumed == nullptr ? std::nullopt : consumed->position;
     }
 };
 

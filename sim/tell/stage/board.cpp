@@ -1,6 +1,5 @@
 #include "sim/tell/stage/board.h"
 
-#include "sim/scenario/share_groups.h"
 #include "sim/tell/stage/routes.h"
 
 #include <cmath>
@@ -61,9 +60,7 @@ void add_positions(Pad& pad, const Board& board) {
     std::map<std::string, Rect, std::less<>> rest = board.nodes;
     for (const ConsumedView& read : pad.source.view.consumed()) {
         const auto card = rest.find(pad.source.text(read.node));
-        if (!read.position || card == rest.end() || card->second.width < 24 ||
-            !scenario::has_position(pad.source.scenario, card->first))
-            continue;
+        if (!read.position || card == rest.end() || card->second.width < 24) continue;
         Rect& rect = card->second;
         const std::string partition = pad.source.text(read.partition);
         pad.begin(EntityKind::mark, fmt::format("mark:position:{}@{}", partition, card->first),

@@ -3,7 +3,6 @@
 #include "core/base/printable.h"
 #include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/history_writer.h"
-#include "sim/scenario/share_groups.h"
 #include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/membership.h"
 #include "sim/tell/scene/timeline.h"
@@ -171,9 +170,7 @@ std::string RecordedSource::description(std::string_view id) const {
         words += say(", waits for its commit", "，等待提交");
     const GroupView* own = scene::membership_of(moment_, id).group;
     for (int listed = 0; const ConsumedView& read : view.consumed()) {
-        if (read.node != known->name || !read.position || !scenario::has_position(scenario, id) ||
-            listed++ >= 8)
-            continue;
+        if (read.node != known->name || !read.position || listed++ >= 8) continue;
         const core::Offset position = read.position.value_or(core::Offset{0});
         words +=
             say(", position {} in {}", "，{1} 的位置 {0}", position.value, text(read.partition));

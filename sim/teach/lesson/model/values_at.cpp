@@ -4,7 +4,6 @@
 #include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/group_lag.h"
 #include "sim/run/builder.h"
-#include "sim/scenario/share_groups.h"
 #include "sim/teach/lesson/model/caption.h"
 #include "sim/teach/lesson/model/figure_value.h"
 #include "sim/teach/lesson/model/prepared_lesson.h"
@@ -188,8 +187,6 @@ std::optional<std::int64_t> base_number(const Value& value, const Cursor& cursor
             return replica->epoch.value;
         }
         case Kind::position: {
-            if (!scenario::has_position(cursor.recording.scenario(), value.node))
-                return std::nullopt;
             const auto partition = partition_of(value.partition, cursor);
             const trace::Name* node = cursor.view.names().find(value.node);
             if (!partition || node == nullptr) return std::nullopt;

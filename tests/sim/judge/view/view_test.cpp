@@ -302,6 +302,25 @@ TEST_F(ViewTest, what_a_reader_knows_dies_with_its_process) {
     EXPECT_EQ(shared.committed, core::Offset{4}) << "the brokers keep it";
 }
 
+TEST_F(ViewTest, a_share_consumer_has_no_position_but_can_hold_lost_records) {
+    const trace::Name billing = names_.intern("billing");
+    const trace::RecordPolled poll{.partition = orders_, .offset = core::Offset{0}, .count = 3};
+    tell(billing, trace::NodeStarted{});
+    tell(broker_, trace::LeaderStarted{orders_, core::LeaderEpoch{0}});
+    append(broker_, 0, 3);
+    tell(broker_, trace::ShareAcquired{names_.intern("billers"), orders_, poll.offset, 3, billing});
+    tell(billing, poll);
+    EXPECT_EQ(view_.consumed()[0].position, std::nullopt);
+
+    tell(names_.intern("broker-2"), trace::LeaderStarted{orders_, core::LeaderEpoch{1}});
+    ASSERT_EQ(view_.consumed()[0].lost_batches.size(), 1u);
+    EXPECT_EQ(view_.consumed()[0].lost_batches[0].count, 3);
+
+    tell(billing, trace::PositionReset{.partition = orders_, .from = {}, .to = poll.offset});
+    tell(billing, poll);
+    EXPECT_EQ(view_.consumed()[0].position, core::Offset{3}) << "a consumer took the client.id";
+}
+
 TEST_F(ViewTest, calls_end_with_whoever_made_or_takes_them) {
     const trace::Name mail = names_.intern("mail");
     const auto call = [&](std::int64_t record) {
