@@ -25,7 +25,7 @@ namespace {
 
 /// Does an application's own code do this? What its client library does by itself is none.
 bool isCall(const trace::Event& event) {
-    return std::visit(
+    return trace::visit_fact(
         []<class Fact>(const Fact&) {
             return std::is_same_v<Fact, trace::RecordSent> ||
                    std::is_same_v<Fact, trace::RecordRefused> ||

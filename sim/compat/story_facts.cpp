@@ -19,7 +19,7 @@ public:
         for (std::size_t place = reader_.lower_bound(core::Instant{0}); place < reader_.size();
              ++place) {
             mark_ = mark_at(reader_, place);
-            std::visit([this](const auto& event) { add(event); }, reader_.at(place).payload);
+            trace::visit_fact([this](const auto& event) { add(event); }, reader_.at(place).payload);
         }
     }
 

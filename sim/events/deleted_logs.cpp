@@ -34,7 +34,7 @@ bool DeletedLogs::on_event(const trace::Event& event) {
         }
     }
     if (deleted_ == 0) return false;
-    return std::visit(
+    return trace::visit_fact(
         [&](const auto& fact) {
             if constexpr (requires { fact.partition.topic; })
                 return is_deleted(event.node, fact.partition);

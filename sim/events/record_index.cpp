@@ -45,7 +45,7 @@ class RecordIndex::Impl {
 public:
     void on_event(const trace::Event& event) {
         queues_.on_event(event);
-        std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
+        trace::visit_fact([&](const auto& fact) { on(event, fact); }, event.payload);
     }
 
     bool holds(const trace::Event& event, RecordId record) const {

@@ -66,40 +66,55 @@ constexpr FieldType type_of(std::string_view name) {
     return FieldType::unmatched;
 }
 
-template <class Payload>
-EventKind describe_kind(trace::KindIndex index) {
+/// A class, not a lambda, so that it is compiled once for each type of field and not for each kind.
+struct KindDescriber {
     EventKind kind;
-    kind.name = Payload::kind_name;
-    kind.kind = index;
-    Payload sample{};
     bool has_offset = false, has_base = false, has_count = false, has_from = false;
-    sample.fields(sample, [&](std::string_view name, auto& value) {
-        using T = std::remove_cvref_t<decltype(value)>;
+
+    template <class T>
+    void operator()(const char* name, const T&) {
         EventField field{name, type_of<T>(name), kind.fields.size(), {}};
-        if constexpr (std::is_enum_v<T>) {
+        if constexpr (enumerators<T> > 0)
             for (std::size_t i = 0; i < enumerators<T>; ++i)
-                if constexpr (enumerators<T> > 0) field.words.push_back(name_of(static_cast<T>(i)));
-        }
-        has_offset |= name == "offset" && std::is_same_v<T, core::Offset>;
-        has_base |= name == "base_offset";
-        has_count |= name == "count";
-        has_from |= name == "from" && field.type == FieldType::node;
+                field.words.push_back(name_of(static_cast<T>(i)));
+        has_offset |= field.name == "offset" && std::is_same_v<T, core::Offset>;
         kind.holds_record |= std::is_same_v<T, trace::RecordNumber> ||
                              std::is_same_v<T, trace::BatchNumber> ||
                              std::is_same_v<T, trace::ContentHash>;
+        add(std::move(field));
+    }
+    void add(EventField field) {
+        has_base |= field.name == "base_offset";
+        has_count |= field.name == "count";
+        has_from |= field.name == "from" && field.type == FieldType::node;
         kind.fields.push_back(std::move(field));
-    });
-    kind.has_node = !has_from;
-    kind.holds_record |= has_offset || (has_base && has_count);
-    kind.holds_offset = (has_base || has_offset) && has_count;
-    return kind;
+    }
+    EventKind finish(trace::KindIndex index) {
+        kind.name = trace::kind_names[index];
+        kind.kind = index;
+        kind.has_node = !has_from;
+        kind.holds_record |= has_offset || (has_base && has_count);
+        kind.holds_offset = (has_base || has_offset) && has_count;
+        return std::move(kind);
+    }
+};
+
+template <class Fact>
+void describe_fields(KindDescriber& describer) {
+    const Fact sample{};
+    Fact::fields(sample, describer);
 }
 
 std::vector<EventKind> describe_all() {
     std::vector<EventKind> kinds;
-    [&]<std::size_t... I>(std::index_sequence<I...>) {
-        (kinds.push_back(describe_kind<std::variant_alternative_t<I, trace::Payload>>(I)), ...);
-    }(std::make_index_sequence<trace::kind_count>{});
+    constexpr auto describers = []<class... Facts>(const std::variant<Facts...>*) {
+        return std::array{&describe_fields<Facts>...};
+    }(static_cast<const trace::Payload*>(nullptr));
+    for (const auto describe : describers) {
+        KindDescriber describer;
+        describe(describer);
+        kinds.push_back(describer.finish(kinds.size()));
+    }
     // `idle` stands in stored traces only: nothing can wait for it.
     std::erase_if(kinds, [](const EventKind& kind) { return kind.name == "idle"; });
     // No fields of the event: the injector reads them from the message itself.

@@ -143,6 +143,15 @@ TEST(Tidy, lines_have_at_most_a_hundred_columns) {
     }
 }
 
+// fmt::format_to compiles fmt's whole parser into its object. The program then uses that copy,
+// which is seldom optimized, for all formatting.
+TEST(Tidy, formatting_stays_in_the_fmt_library) {
+    for (const SourceFile& file : product())
+        for (std::size_t i = 0; i < file.lines.size(); ++i)
+            EXPECT_FALSE(file.lines[i].contains("fmt::format_to"))
+                << file.path << ":" << i + 1 << ": append the result of fmt::format";
+}
+
 /// What a line may not say. `hint` is part of every line that `word` matches: looked for first,
 /// because std::regex is slow.
 struct Ban {

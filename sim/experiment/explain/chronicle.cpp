@@ -37,7 +37,7 @@ bool Moment::is_write() const {
 Moment moment_at(TraceReader& reader, Place place) {
     Moment one{place, reader.at(place)};
     one.client = one.event.node;
-    std::visit(
+    trace::visit_fact(
         [&](const auto& fact) {
             if constexpr (requires { fact.partition; }) one.partition = fact.partition;
             if constexpr (requires { fact.group; }) one.group = fact.group;
@@ -74,7 +74,7 @@ std::vector<Moment> life_of(TraceReader& reader, const TraceIndex& index, Record
         const auto batch = std::ranges::find(batches, index.as_sent(identity_of(index, one.event)),
                                              &RecordInBatch::content);
         if (batch != batches.end()) position = batch->index;
-        std::visit(
+        trace::visit_fact(
             [&](const auto& fact) {
                 if constexpr (requires { fact.batch_offset; })
                     one.offset = fact.batch_offset + position;

@@ -524,7 +524,7 @@ std::vector<LogLine> KafkaClientLog::lines() {
     for_each_event([&](const trace::Event& event) {
         client_ = clients[event.node];
         if (client_ == nullptr) return on_cluster(event);
-        std::visit([this](const auto& fact) { on(fact); }, event.payload);
+        trace::visit_fact([this](const auto& fact) { on(fact); }, event.payload);
     });
     for (const auto& [kind, failure] : commit_failures_)
         if (failure.is_shown) lines_.push_back(failure.line);

@@ -353,7 +353,7 @@ void KafkaServerLog::on(const trace::LogTruncated& fact) {
 
 std::vector<LogLine> KafkaServerLog::lines() {
     for_each_event([this](const trace::Event& event) {
-        std::visit([this](const auto& fact) { on(fact); }, event.payload);
+        trace::visit_fact([this](const auto& fact) { on(fact); }, event.payload);
         facts_.apply(event);
     });
     return std::move(lines_);

@@ -336,7 +336,7 @@ std::vector<MetricMove> Gauges::moved() {
             !std::holds_alternative<trace::TxnSkipped>(event.payload))
             end_poll();
         facts_.apply(event);
-        std::visit([this](const auto& fact) { on(fact); }, event.payload);
+        trace::visit_fact([this](const auto& fact) { on(fact); }, event.payload);
     }
     end_poll();
     event_ = nullptr;

@@ -108,7 +108,7 @@ StepFinder::StepFinder(const scenario::Scenario& scenario, const trace::NameTabl
 
 void StepFinder::on_event(const Event& event) {
     if (is_main_phase_ || std::holds_alternative<trace::RunPhase>(event.payload))
-        std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
+        trace::visit_fact([&](const auto& fact) { on(event, fact); }, event.payload);
     if (const auto step = steps_after_actions[event.payload.index()]; step && is_main_phase_)
         report_in_application(count(event, {.node = event.node}), *step, event.node);
 }

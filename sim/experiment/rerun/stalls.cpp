@@ -32,7 +32,7 @@ public:
         if (is_over_) return;
         now_ = event.time;
         event_ = event.id;
-        std::visit([&](const auto& fact) { on(event.node, fact); }, event.payload);
+        trace::visit_fact([&](const auto& fact) { on(event.node, fact); }, event.payload);
         blocked_sends_.on_event(event);
         if (has_real_clients_) lookups_.on_event(event, *names_);
     }

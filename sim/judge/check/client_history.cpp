@@ -42,7 +42,7 @@ void ClientHistory::on_event(const trace::Event& event) {
     if (is_over_ && !overdue_.empty())
         for (const trace::Name node : std::exchange(overdue_, {}))
             for (auto& [at, progress] : scope(node).partitions) give_up(progress, node);
-    std::visit(
+    trace::visit_fact(
         [&]<class Fact>(const Fact& fact) {
             if constexpr (!is_work<Fact>) desk_.reset();
             if (!is_over_ || tells_of_logs<Fact> || std::is_same_v<Fact, trace::AlarmRaised>)

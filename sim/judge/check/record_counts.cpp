@@ -15,7 +15,7 @@ constexpr std::size_t settled_spans_max = 100'000;
 
 void RecordCounts::on_event(const trace::Event& event) {
     const trace::Name node = event.node;
-    std::visit(
+    trace::visit_fact(
         [&]<class Fact>(const Fact& fact) {
             if constexpr (requires { this->on(node, fact); }) {
                 on(node, fact);

@@ -31,6 +31,14 @@ bool is_obsolete_from(const TracedLog& log, core::Offset offset, core::LeaderEpo
 
 }  // namespace
 
+Invariants::Invariants(const trace::NameTable& names)
+    : names_(names),
+      owners_(names),
+      responses_(names),
+      blocked_flushes_(names),
+      decisions_(names),
+      quorum_(names) {}
+
 void Invariants::on_event(const trace::Event& event) {
     circumstance_finder_.on_event(event, circumstances_);
     if (is_record_step(event.payload)) return;  // the invariants are about brokers and groups

@@ -101,13 +101,9 @@ struct PartitionRule {
 
 class Invariants {
 public:
-    explicit Invariants(const trace::NameTable& names)
-        : names_(names),
-          owners_(names),
-          responses_(names),
-          blocked_flushes_(names),
-          decisions_(names),
-          quorum_(names) {}
+    /// Not inline, or every source that reads a report would compile the destructors of all
+    /// members.
+    explicit Invariants(const trace::NameTable& names);
 
     /// `others`: of partitions that no rule names, as of __consumer_offsets.
     void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});

@@ -22,6 +22,8 @@ std::string dashed(std::string_view name) {
 
 }  // namespace
 
+Metrics::Metrics(const trace::NameTable& names) : names_(names), traffic_(names) {}
+
 void Metrics::set_available(trace::Partition partition, bool available, core::Instant now) {
     // Before time 0 the cluster boots: nobody waits for it.
     const core::Instant at = std::max(now, core::Instant{0});

@@ -17,7 +17,7 @@ namespace trace = core::trace;
 
 class Metrics {
 public:
-    explicit Metrics(const trace::NameTable& names) : names_(names), traffic_(names) {}
+    explicit Metrics(const trace::NameTable& names);
 
     void on_event(const trace::Event& event);
     /// The figures so far; `end` closes what is still open.

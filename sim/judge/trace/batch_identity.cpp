@@ -21,7 +21,7 @@ trace::ContentHash identity_of(const TraceIndex& index, const trace::Event& even
         else
             return trace::ContentHash{};
     };
-    return std::visit(identify, event.payload);
+    return trace::visit_fact(identify, event.payload);
 }
 
 trace::ContentHash identity_of(const TraceIndex& index, trace::Partition partition,

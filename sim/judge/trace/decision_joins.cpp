@@ -8,7 +8,7 @@ const std::vector<InEdge>& DecisionJoins::on_event(Place place, const trace::Eve
     place_ = place;
     node_ = event.node;
     edges_.clear();
-    std::visit([this](const auto& fact) { on(fact); }, event.payload);
+    trace::visit_fact([this](const auto& fact) { on(fact); }, event.payload);
     return edges_;
 }
 

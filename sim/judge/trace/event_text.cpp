@@ -95,11 +95,10 @@ std::string format_event(const trace::Event& event, const trace::NameTable& name
         line += " " + format_message(*message, names);
     } else {
         for (std::size_t i = 0; i < kind.fields.size(); ++i)
-            fmt::format_to(std::back_inserter(line), "{}{} {}", i == 0 ? " " : ", ",
-                           kind.fields[i].name, raw_field(kind.fields[i], words, names));
+            line += fmt::format("{}{} {}", i == 0 ? " " : ", ", kind.fields[i].name,
+                                raw_field(kind.fields[i], words, names));
     }
-    if (event.cause != trace::no_event)
-        fmt::format_to(std::back_inserter(line), "  (by #{})", event.cause.value);
+    if (event.cause != trace::no_event) line += fmt::format("  (by #{})", event.cause.value);
     return core::printable(line);
 }
 
@@ -174,7 +173,7 @@ std::optional<std::int64_t> number_field(const trace::Event& event, std::string_
 }
 
 std::optional<RecordRange> record_range(const trace::Event& event) {
-    return std::visit(
+    return trace::visit_fact(
         []<class T>(const T& fact) -> std::optional<RecordRange> {
             if constexpr (requires {
                               fact.partition;

@@ -3,6 +3,7 @@
 #include "core/base/assert.h"
 #include "core/base/hash.h"
 
+#include <algorithm>
 #include <concepts>
 #include <limits>
 #include <type_traits>
@@ -221,12 +222,15 @@ struct SchemaBuilder {
     }
 };
 
-template <std::size_t I>
-KindSchema make_schema() {
-    std::variant_alternative_t<I, trace::Payload> fact{};
+/// A constant, because code that constructs each kind takes the compiler twenty seconds.
+constexpr auto blank_payloads = []<std::size_t... I>(std::index_sequence<I...>) {
+    return std::array{trace::Payload(std::in_place_index<I>)...};
+}(std::make_index_sequence<trace::kind_count>{});
+
+KindSchema make_schema(const trace::Payload& blank) {
     KindSchema result;
-    result.kind = trace::kind_names[I];
-    fact.fields(fact, SchemaBuilder{result});
+    result.kind = trace::kind_of(blank);
+    trace::visit_fields(blank, SchemaBuilder{result});
     ASSERT(result.words.size() + 1 <= words_max, "an event with more fields than a row holds");
     return result;
 }
@@ -234,25 +238,13 @@ KindSchema make_schema() {
 using SchemaTable = std::array<KindSchema, trace::kind_count>;
 
 const SchemaTable& schemas() {
-    static const SchemaTable table = []<std::size_t... I>(std::index_sequence<I...>) {
-        return SchemaTable{make_schema<I>()...};
-    }(std::make_index_sequence<trace::kind_count>{});
+    static const SchemaTable table = [] {
+        SchemaTable made;
+        std::ranges::transform(blank_payloads, made.begin(), make_schema);
+        return made;
+    }();
     return table;
 }
-
-using FromWords = bool (*)(const PackedFields&, std::size_t, trace::Payload&);
-
-template <std::size_t I>
-bool read_kind(const PackedFields& words, std::size_t names, trace::Payload& payload) {
-    auto& fact = payload.emplace<I>();
-    FieldUnpacker reader{words.data(), names};
-    fact.fields(fact, reader);
-    return reader.valid;
-}
-
-constexpr auto readers = []<std::size_t... I>(std::index_sequence<I...>) {
-    return std::array<FromWords, trace::kind_count>{&read_kind<I>...};
-}(std::make_index_sequence<trace::kind_count>{});
 
 }  // namespace
 
@@ -264,8 +256,10 @@ const FieldSchema* KindSchema::field(std::string_view name) const {
 
 const KindSchema& schema(trace::KindIndex kind) { return schemas().at(kind); }
 
+const trace::Payload& blank_payload(trace::KindIndex kind) { return blank_payloads.at(kind); }
+
 std::size_t to_words(const trace::Payload& payload, PackedFields& words) {
-    return std::visit(
+    return trace::visit_fact(
         [&](const auto& fact) {
             FieldPacker writer{words.data()};
             fact.fields(fact, writer);
@@ -293,7 +287,7 @@ void to_row(const trace::Event& event, Row& row) {
 void to_row(const trace::Event& event, Row& row, std::span<const std::uint64_t> name_hashes,
             std::uint64_t& hash) {
     fill_head(event, row);
-    std::visit(
+    trace::visit_fact(
         [&](const auto& fact) {
             HashingWriter writer{row.words.data(), name_hashes, hash};
             fact.fields(fact, writer);
@@ -313,7 +307,10 @@ trace::Event to_event(const Row& row, std::size_t names) {
 
 bool from_words(trace::KindIndex kind, const PackedFields& words, std::size_t names,
                 trace::Payload& payload) {
-    return readers[kind](words, names, payload);
+    payload = blank_payload(kind);
+    FieldUnpacker reader{words.data(), names};
+    trace::visit_fields(payload, reader);
+    return reader.valid;
 }
 
 }  // namespace brokerscope::sim

@@ -64,6 +64,8 @@ struct KindSchema {
 };
 
 const KindSchema& schema(trace::KindIndex kind);
+/// An event of this kind whose fields have their defaults.
+const trace::Payload& blank_payload(trace::KindIndex kind);
 
 /// Fills `words` from `payload`; returns how many there are.
 std::size_t to_words(const trace::Payload& payload, PackedFields& words);

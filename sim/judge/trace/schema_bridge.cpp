@@ -8,12 +8,6 @@ namespace {
 
 constexpr std::uint64_t unknown_number = UINT64_MAX;
 
-/// The words of a new event of a kind.
-template <std::size_t... I>
-void fill_defaults(trace::KindIndex kind, PackedFields& words, std::index_sequence<I...>) {
-    ((I == kind && to_words(trace::Payload(std::in_place_index<I>), words)), ...);
-}
-
 }  // namespace
 
 SchemaBridge::Kind SchemaBridge::bridge_of(const StoredKind& from) {
@@ -23,7 +17,7 @@ SchemaBridge::Kind SchemaBridge::bridge_of(const StoredKind& from) {
     kind.is_known = true;
     kind.here = static_cast<std::uint32_t>(*here);
     kind.node_to = schema(*here).words.size();
-    fill_defaults(*here, kind.defaults, std::make_index_sequence<trace::kind_count>{});
+    to_words(blank_payload(*here), kind.defaults);
     const StoredKind& own = own_schema().kinds[*here];
     for (const StoredField& field : from.fields) {
         Move move{.from = kind.node_from, .is_list = field.type == "brokers"};

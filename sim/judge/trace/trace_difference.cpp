@@ -41,7 +41,7 @@ CommonKind common_kind(trace::KindIndex index, const StoredSchema& recorded) {
 }
 
 bool is_periodic(const trace::Event& event) {
-    return std::visit(
+    return trace::visit_fact(
         []<class T>(const T& fact) {
             if constexpr (std::is_same_v<T, trace::Idle>)
                 return true;

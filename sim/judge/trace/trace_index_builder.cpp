@@ -57,7 +57,7 @@ void TraceIndexBuilder::visit(const trace::Event& event) {
     event_ = &event;
     senders_.emplace_back();
     join_cause(event);
-    std::visit([&](const auto& fact) { on(fact); }, event.payload);
+    trace::visit_fact([&](const auto& fact) { on(fact); }, event.payload);
 }
 
 void TraceIndexBuilder::join(Place from, JoinKind kind) {

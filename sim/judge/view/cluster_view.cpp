@@ -539,7 +539,7 @@ struct ViewFold {
 void ClusterView::apply(const trace::Event& event) {
     last_event_ = event.id;
     now_ = event.time;
-    std::visit(ViewFold{*this, event}, event.payload);
+    trace::visit_fact(ViewFold{*this, event}, event.payload);
     groups_.apply(event);
     throttled_.apply(event);
 }

@@ -150,7 +150,7 @@ struct GroupsFold {
 };
 
 void GroupsView::apply(const trace::Event& event) {
-    std::visit(GroupsFold{*this, event}, event.payload);
+    trace::visit_fact(GroupsFold{*this, event}, event.payload);
 }
 
 }  // namespace brokerscope::sim

@@ -216,7 +216,7 @@ private:
 };
 
 void HistoryWriter::note_send(const trace::Event& event, const ClusterView& view) {
-    std::visit(SendFold(*this, event, view), event.payload);
+    trace::visit_fact(SendFold(*this, event, view), event.payload);
 }
 
 }  // namespace brokerscope::sim

@@ -171,7 +171,7 @@ private:
 };
 
 void HistoryWriter::note_work(const trace::Event& event, const ClusterView& view) {
-    std::visit(WorkFold(*this, event, view), event.payload);
+    trace::visit_fact(WorkFold(*this, event, view), event.payload);
 }
 
 }  // namespace brokerscope::sim

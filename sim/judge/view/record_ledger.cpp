@@ -437,7 +437,7 @@ RecordLedger::RecordLedger(const scenario::Scenario& scenario) {
 
 void RecordLedger::apply(const trace::Event& event, const ClusterView& view) {
     index_.on_event(event);
-    std::visit(LedgerFold(*this, view, event), event.payload);
+    trace::visit_fact(LedgerFold(*this, view, event), event.payload);
 }
 
 std::optional<std::size_t> RecordLedger::place_of(RecordId id) const {

@@ -91,7 +91,7 @@ const SharedRecords* SharePartitionView::at(core::Offset offset) const {
 void SharePartitionView::apply(const core::trace::Event& event) {
     if (const auto* loaded = std::get_if<core::trace::ShareLoaded>(&event.payload))
         start.load(event.node, *loaded);
-    if (event.node == start.leader) std::visit(ShareFold{*this, event}, event.payload);
+    if (event.node == start.leader) core::trace::visit_fact(ShareFold{*this, event}, event.payload);
 }
 
 }  // namespace brokerscope::sim

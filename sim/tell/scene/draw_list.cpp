@@ -32,30 +32,29 @@ constexpr std::string_view hatch_names[] = {"none", "diagonal", "crossed", "dots
 constexpr std::string_view align_names[] = {"left", "centre", "right"};
 
 void print(std::string& out, const Item& item, const DrawList& list) {
-    auto to = std::back_inserter(out);
     out += item_names[static_cast<std::size_t>(item.kind)];
-    if (item.points.empty()) fmt::format_to(to, " [{}]", text_of(item.rect));
+    if (item.points.empty()) out += fmt::format(" [{}]", text_of(item.rect));
     for (const Point& point : item.points)
-        fmt::format_to(to, " {},{}", tenths(point.x), tenths(point.y));
-    if (item.radius > 0) fmt::format_to(to, " radius {}", tenths(item.radius));
+        out += fmt::format(" {},{}", tenths(point.x), tenths(point.y));
+    if (item.radius > 0) out += fmt::format(" radius {}", tenths(item.radius));
     if (item.kind == Item::Kind::text) {
-        fmt::format_to(to, " \"{}\" {}{}{}{} {} {}", item.text, tenths(item.style.size),
-                       item.style.bold ? " bold" : "", item.style.strike ? " strike" : "",
-                       item.style.face == Face::mono ? " mono" : "",
-                       align_names[static_cast<std::size_t>(item.style.align)],
-                       text_of(item.style.colour));
+        out += fmt::format(" \"{}\" {}{}{}{} {} {}", item.text, tenths(item.style.size),
+                           item.style.bold ? " bold" : "", item.style.strike ? " strike" : "",
+                           item.style.face == Face::mono ? " mono" : "",
+                           align_names[static_cast<std::size_t>(item.style.align)],
+                           text_of(item.style.colour));
     } else {
-        fmt::format_to(to, " fill {}", text_of(item.fill.colour));
+        out += fmt::format(" fill {}", text_of(item.fill.colour));
         if (item.fill.hatch != Hatch::none)
-            fmt::format_to(to, " {} {}", hatch_names[static_cast<std::size_t>(item.fill.hatch)],
-                           text_of(item.fill.hatch_colour));
-        fmt::format_to(to, " pen {}", text_of(item.pen.colour));
+            out += fmt::format(" {} {}", hatch_names[static_cast<std::size_t>(item.fill.hatch)],
+                               text_of(item.fill.hatch_colour));
+        out += fmt::format(" pen {}", text_of(item.pen.colour));
         if (item.pen.colour.alpha > 0)
-            fmt::format_to(to, " {} {}", tenths(item.pen.width),
-                           dash_names[static_cast<std::size_t>(item.pen.dash)]);
+            out += fmt::format(" {} {}", tenths(item.pen.width),
+                               dash_names[static_cast<std::size_t>(item.pen.dash)]);
     }
     if (item.entity >= 0)
-        fmt::format_to(to, " <{}>", list.entities[static_cast<std::size_t>(item.entity)].id);
+        out += fmt::format(" <{}>", list.entities[static_cast<std::size_t>(item.entity)].id);
     out += '\n';
 }
 
@@ -85,8 +84,8 @@ std::string to_text(const DrawList& list) {
                                   tenths(list.size.height), text_of(list.ground));
     for (const Item& item : list.items) print(out, item, list);
     for (const Entity& entity : list.entities)
-        fmt::format_to(std::back_inserter(out), "entity {} [{}] {}: {}\n", entity.id,
-                       text_of(entity.bounds), entity.name, entity.description);
+        out += fmt::format("entity {} [{}] {}: {}\n", entity.id, text_of(entity.bounds),
+                           entity.name, entity.description);
     return out;
 }
 

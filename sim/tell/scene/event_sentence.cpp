@@ -45,7 +45,7 @@ std::string sentence_of(const trace::Event& event, const Teller& teller) {
     const AllSentences sentences{{writer}, {writer}, {writer}, {writer}, {writer},
                                  {writer}, {writer}, {writer}, {writer}};
     // Names come from scenario files and real clients.
-    return core::printable(std::visit(sentences, event.payload));
+    return core::printable(trace::visit_fact(sentences, event.payload));
 }
 
 }  // namespace brokerscope::sim::scene

@@ -358,8 +358,8 @@ std::string cell_name_example(const scenario::Scenario& scenario) {
     const RecordLabels labels(scenario);
     for (const std::string_view name : producers_of(scenario)) {
         if (text.size() > 40) return text + ", …";
-        fmt::format_to(std::back_inserter(text), "{}{} = {}/3", text.empty() ? "" : ", ",
-                       numbered(labels.of(name, 3)), name);
+        text += fmt::format("{}{} = {}/3", text.empty() ? "" : ", ", numbered(labels.of(name, 3)),
+                            name);
     }
     return text;
 }

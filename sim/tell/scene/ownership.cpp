@@ -21,7 +21,7 @@ class OwnershipFold {
 public:
     void apply(const trace::Event& event) {
         event_ = &event;
-        std::visit(*this, event.payload);
+        trace::visit_fact(*this, event.payload);
     }
     Ownership rows() && {
         Ownership rows;

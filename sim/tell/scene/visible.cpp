@@ -373,7 +373,7 @@ struct Judge {
 
 Sight sight_of(const trace::Event& event) {
     if (event.time < core::Instant{}) return {};
-    return std::visit(Judge{event}, event.payload);
+    return trace::visit_fact(Judge{event}, event.payload);
 }
 
 }  // namespace
