@@ -1,6 +1,5 @@
 #include "core/broker/admin_handler.h"
 
-#include "core/base/corrections.h"
 #include "core/broker/metadata_queries.h"
 #include "core/metadata/acls.h"
 #include "core/metadata/identifiers.h"
@@ -158,7 +157,7 @@ void AdminHandler::handle_init_producer_id(const Request& request,
     if (body->transactional_id == "" || (body->producer_id == -1) != (body->producer_epoch == -1)) {
         response.error_code = ErrorCode::invalid_request;
     } else if (body->transactional_id) {
-        if (for_transaction && is_corrected(options_.fixes))
+        if (for_transaction && options_.fixes.has(BehaviorLevel::release_0_2))
             return for_transaction(request.id, *body);
         response.error_code = ErrorCode::transactional_id_authorization_failed;
     } else if (const auto id = producer_ids_.next()) {

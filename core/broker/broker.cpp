@@ -1,7 +1,6 @@
 #include "core/broker/broker.h"
 
 #include "core/base/assert.h"
-#include "core/base/corrections.h"
 #include "core/base/hash.h"
 #include "core/broker/admin_handler.h"
 #include "core/broker/broker_lifecycle.h"
@@ -329,7 +328,7 @@ void Broker::Impl::join_cluster() {
 /// KIP-903, waited for the registration.
 void Broker::Impl::follow_unregistered() {
     if (has_replicas_ || is_stopped_ || !is_duplicate_ || !observer_.is_current() ||
-        !is_corrected(options_.fixes) || !options_.fixes.has(Fix::kip_903))
+        !options_.fixes.has(BehaviorLevel::release_0_2) || !options_.fixes.has(Fix::kip_903))
         return;
     has_replicas_ = true;
     if (replicas_.follow_all()) return;
@@ -546,7 +545,7 @@ void Broker::on_closed(ConnectionId connection, CloseReason reason) {
         client->on_closed(connection, reason);
         return;
     }
-    if (reason == CloseReason::orderly && is_corrected(impl_->options_.fixes))
+    if (reason == CloseReason::orderly && impl_->options_.fixes.has(BehaviorLevel::release_0_2))
         impl_->queue_.on_peer_closed(connection);
     else
         impl_->queue_.on_closed(connection);

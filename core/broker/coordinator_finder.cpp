@@ -1,6 +1,5 @@
 #include "core/broker/coordinator_finder.h"
 
-#include "core/base/corrections.h"
 #include "core/broker/metadata_queries.h"
 #include "core/group/group_coordinator.h"
 #include "core/protocol/coordinator_partition.h"
@@ -62,7 +61,7 @@ FindCoordinatorResponse::Coordinator CoordinatorFinder::find(std::int8_t key_typ
     FindCoordinatorResponse::Coordinator found{.key = key, .node_id = -1, .port = -1};
     const bool is_for_transaction = key_type == key_type_transaction;
     // Release 0.1.0 had no transactions, and its recordings replay as they were made.
-    if (is_for_transaction && !is_corrected(options_.fixes)) {
+    if (is_for_transaction && !options_.fixes.has(BehaviorLevel::release_0_2)) {
         found.error_code = ErrorCode::transactional_id_authorization_failed;
         found.error_message = "there are no transactions here: leave out transactional.id";
         return found;

@@ -1,6 +1,5 @@
 #include "core/client/cluster_metadata.h"
 
-#include "core/base/corrections.h"
 #include "core/client/later.h"
 #include "core/protocol/metadata.h"
 
@@ -46,14 +45,15 @@ Instant ClusterMetadata::due() const {
 /// failed attempt, so the client backs off instead of trying every broker at once
 /// (NetworkClient.DefaultMetadataUpdater.handleServerDisconnect).
 void ClusterMetadata::on_disconnect() {
-    if (is_corrected(config_.fixes) && !asking_ && due() <= env_.clock().now()) fail_attempt();
+    if (config_.fixes.has(BehaviorLevel::release_0_2) && !asking_ && due() <= env_.clock().now())
+        fail_attempt();
     request_update();
 }
 
 /// Metadata.failedUpdate
 void ClusterMetadata::fail_attempt() {
     ++failures_;
-    if (is_corrected(config_.fixes)) unchanged_ = 0;
+    if (config_.fixes.has(BehaviorLevel::release_0_2)) unchanged_ = 0;
     wanted_ = true;
     wait_after_attempt();
 }
@@ -138,7 +138,7 @@ std::optional<Endpoint> ClusterMetadata::least_loaded() {
             connecting = &candidate;
         } else if (!network_.is_backing_off(candidate) && network_.in_flight(candidate) == 0) {
             if (idle == nullptr ||
-                (is_corrected(config_.fixes) &&
+                (config_.fixes.has(BehaviorLevel::release_0_2) &&
                  network_.last_failure(candidate) < network_.last_failure(*idle)))
                 idle = &candidate;
         }

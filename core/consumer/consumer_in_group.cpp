@@ -1,7 +1,6 @@
 // What a consumer does with its group: it reads what the group gives it, from where the group has
 // committed (ConsumerUtils.refreshCommittedOffsets, SubscriptionState.java of Kafka).
 
-#include "core/base/corrections.h"
 #include "core/consumer/consumer.h"
 #include "core/consumer/group_client.h"
 
@@ -35,7 +34,7 @@ std::unique_ptr<GroupClient> Consumer::make_group() {
             .callbacks = callbacks_.ownership,
             .has_network_thread = options_.profile == ClientProfile::java &&
                                   options_.config.group_protocol == GroupProtocol::consumer &&
-                                  is_corrected(options_.fixes)},
+                                  options_.fixes.has(BehaviorLevel::release_0_2)},
         GroupHooks{.consumed = [this] { return consumed(); },
                    .own = [this](const std::set<TopicPartition>& owned) { own(owned); },
                    .hold = [this](const PartitionList& going) { hold(going); },

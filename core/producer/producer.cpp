@@ -1,6 +1,5 @@
 #include "core/producer/producer.h"
 
-#include "core/base/corrections.h"
 #include "core/client/client_setup.h"
 #include "core/client/later.h"
 #include "core/producer/transaction_manager.h"
@@ -15,7 +14,7 @@ NetworkClientConfig Producer::network_of(const ProducerOptions& options) {
         network_config(options.config.client, options.client_id, options.caps, "producer");
     network.in_flight_max = options.config.max_in_flight_requests_per_connection;
     network.notices_timeouts_late =
-        options.profile == ClientProfile::java && is_corrected(options.fixes);
+        options.profile == ClientProfile::java && options.fixes.has(BehaviorLevel::release_0_2);
     return network;
 }
 

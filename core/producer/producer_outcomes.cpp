@@ -1,6 +1,5 @@
 // How a batch ends, or does not yet (Sender.completeBatch, failBatch, canRetry of Kafka).
 
-#include "core/base/corrections.h"
 #include "core/base/mutant.h"
 #include "core/producer/producer.h"
 #include "core/producer/transaction_errors.h"
@@ -66,7 +65,7 @@ void Producer::complete(const Carried& carried, const Verdict& verdict) {
     // leaves a gap for certain.
     give_up(queue, *batch, verdict.error, has_retries_left(*batch));
     if (options_.config.enable_idempotence && ends_idempotent_producer(verdict.error) &&
-        is_corrected(options_.fixes))
+        options_.fixes.has(BehaviorLevel::release_0_2))
         fail_all(verdict.error);
 }
 

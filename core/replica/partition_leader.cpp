@@ -1,7 +1,6 @@
 // What a leader does for clients and followers: append, acknowledge, read.
 #include "core/base/assert.h"
 #include "core/base/coordinator_acks.h"
-#include "core/base/corrections.h"
 #include "core/base/mutant.h"
 #include "core/record/record.h"
 #include "core/replica/partition.h"
@@ -78,7 +77,7 @@ AppendAnswer Partition::append_as_leader(const AppendQuestion& question) {
         news_.appended = true;
         advance_hw();
         count_append();
-    } else if (is_corrected(context_.fixes)) {
+    } else if (context_.fixes.has(BehaviorLevel::release_0_2)) {
         // Partition.appendRecordsToLeader does so after every append.
         advance_hw();
     }

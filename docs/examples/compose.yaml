@@ -2,7 +2,7 @@
 # For clients in other containers, advertise `kafka` instead.
 services:
   kafka:
-    image: brokerscope:0.2.0
+    image: brokerscope:0.4.0
     pull_policy: never
     command: serve --address 0.0.0.0 --advertise localhost --port 9092 --data kafka
     ports: ["127.0.0.1:9092-9094:9092-9094"]

@@ -1,6 +1,5 @@
 #include "sim/run/builder.h"
 
-#include "core/base/corrections.h"
 #include "core/broker/broker.h"
 #include "core/metadata/client_quotas.h"
 #include "core/protocol/coordinator_partition.h"
@@ -108,25 +107,37 @@ std::vector<core::Voter> voters_of(const scenario::Scenario& scenario) {
     return voters;
 }
 
-/// The size of a response decides its timing, so a longer list of APIs would change every trace
-/// hash.
-bool advertises_tool_apis(const scenario::Scenario& scenario) {
-    return core::is_corrected(scenario.cluster.fixes) &&
-           (scenario.came.outside != nullptr ||
-            std::ranges::any_of(scenario.faults, reassigns, &scenario::Fault::action));
+bool has_security(const scenario::Cluster& cluster) {
+    return cluster.fixes.has(core::BehaviorLevel::release_0_3) && cluster.has_outside_apis;
 }
 
-bool advertises_outside_apis(const scenario::Scenario& scenario) {
-    return scenario.cluster.has_outside_apis && scenario.came.outside != nullptr;
-}
+/// The groups of APIs that ApiVersions lists. The size of a response decides its timing, so each
+/// group starts at a behavior level, and is listed only in runs that can use it.
+struct ListedApis {
+    bool transactions = false;
+    bool tools = false;
+    bool security = false;
+    bool share_groups = false;
+};
 
-bool has_share_groups(const scenario::Scenario& scenario) {
-    return scenario.cluster.fixes.release() >= core::share_groups_release &&
-           (advertises_outside_apis(scenario) || scenario::has_share_consumers(scenario) ||
-            !scenario.cluster.groups.empty());
+ListedApis listed_apis(const scenario::Scenario& scenario) {
+    const scenario::Cluster& cluster = scenario.cluster;
+    const bool is_served = scenario.came.outside != nullptr;
+    ListedApis listed;
+    if (cluster.fixes.has(core::BehaviorLevel::release_0_2)) {
+        listed.transactions = is_served || scenario::has_transactions(scenario);
+        listed.tools =
+            is_served || std::ranges::any_of(scenario.faults, reassigns, &scenario::Fault::action);
+    }
+    listed.security = is_served && has_security(cluster);
+    listed.share_groups =
+        cluster.fixes.release() >= core::share_groups_release &&
+        (listed.security || scenario::has_share_consumers(scenario) || !cluster.groups.empty());
+    return listed;
 }
 
 std::vector<core::ControllerOptions> controller_options(const scenario::Scenario& scenario) {
+    const ListedApis listed = listed_apis(scenario);
     std::vector<core::ControllerOptions> all;
     for (const scenario::Controller& controller : scenario.cluster.controllers) {
         core::ControllerOptions& options = all.emplace_back();
@@ -135,8 +146,8 @@ std::vector<core::ControllerOptions> controller_options(const scenario::Scenario
         options.cluster_id = cluster_id;
         options.fixes = scenario.cluster.fixes;
         options.voters = voters_of(scenario);
-        options.advertises_tool_apis = advertises_tool_apis(scenario);
-        options.advertises_outside_apis = advertises_outside_apis(scenario);
+        options.advertises_tool_apis = listed.tools;
+        options.advertises_outside_apis = listed.security;
         options.has_group_settings = !scenario.cluster.groups.empty();
         apply(options.config, scenario::controller_settings(scenario.cluster, controller));
     }
@@ -175,15 +186,13 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
     lower_default("share.coordinator.state.topic.replication.factor",
                   share.state_replication_factor);
     lower_default("share.coordinator.state.topic.min.isr", share.state_min_isr);
-    options.has_share_groups = has_share_groups(scenario);
     options.transaction_version = scenario.cluster.transaction_version;
-    options.advertises_tool_apis = advertises_tool_apis(scenario);
-    options.advertises_outside_apis = advertises_outside_apis(scenario);
-    options.config.has_authorizer &= scenario.cluster.has_outside_apis;
-    // For the same reason.
-    options.advertises_transactions =
-        core::is_corrected(scenario.cluster.fixes) &&
-        (scenario::has_transactions(scenario) || scenario.came.outside != nullptr);
+    const ListedApis listed = listed_apis(scenario);
+    options.has_share_groups = listed.share_groups;
+    options.advertises_transactions = listed.transactions;
+    options.advertises_tool_apis = listed.tools;
+    options.advertises_outside_apis = listed.security;
+    options.config.has_authorizer &= has_security(scenario.cluster);
     return options;
 }
 
@@ -197,7 +206,8 @@ void limit_disks(World& world, const scenario::Cluster& cluster, const std::stri
 /// directory IDs (3.7), so nothing tells the new disk from the old one.
 std::unique_ptr<core::Broker> make_broker(World& world, core::Env& env,
                                           core::BrokerOptions options) {
-    if (options.fixes.has(core::Fix::kip_903) && core::is_corrected(options.fixes))
+    if (options.fixes.has(core::Fix::kip_903) &&
+        options.fixes.has(core::BehaviorLevel::release_0_2))
         for (const DiskId disk : world.disks(world.node(options.host)))
             options.reformatted.push_back(world.disk(disk).wipes());
     return std::make_unique<core::Broker>(env, std::move(options));
@@ -282,7 +292,7 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
     options.caps = scenario.versions;
     options.fixes = client.fixes_in(scenario.cluster);
     options.profile = profile_of(client);
-    options.polls_whenever_free = core::is_corrected(options.fixes);
+    options.polls_whenever_free = options.fixes.has(core::BehaviorLevel::release_0_2);
     options.checks_committed_offset = client.profile == "sarama";
     return options;
 }
@@ -350,7 +360,8 @@ WorldOptions world_options(const scenario::Scenario& scenario) {
     options.time_zero = scenario.came.time_zero;
     options.network.latency = latency_of(scenario.cluster.network.latency);
     options.network.bandwidth = scenario.cluster.network.bandwidth;
-    options.network.resends_without_power = !core::is_corrected(scenario.cluster.fixes);
+    options.network.resends_without_power =
+        !scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2);
     for (const scenario::Link& link : scenario.cluster.network.links)
         options.network.links.push_back({link.a, link.b, latency_of(link.latency), link.bandwidth});
     for (const scenario::Choice& choice : scenario.choices)
@@ -556,7 +567,7 @@ std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
         for (; rule.partition.index < topic.partitions_max(); ++rule.partition.index)
             rules.push_back(rule);
     }
-    if (has_share_groups(scenario)) {
+    if (listed_apis(scenario).share_groups) {
         const core::ShareConfig share =
             broker_options(scenario, scenario.cluster.brokers.front()).config.group.share;
         rules.push_back({{names.intern(core::share_state_topic), PartitionRule::all},

@@ -1,6 +1,5 @@
 #include "sim/run/readers.h"
 
-#include "core/base/corrections.h"
 #include "sim/events/dispatch.h"
 #include "sim/scenario/transactions.h"
 
@@ -31,7 +30,7 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
         scopes_[consumer.reading_scope].reads_committed |= scenario::reads_committed(client);
         if (!client.consumer->is_share) consumer_of_node_[node] = i;
         consumer.commits_resets = !client.profile.starts_with("librdkafka") ||
-                                  !core::is_corrected(scenario.cluster.fixes);
+                                  !scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2);
         for (const std::string& topic : client.consumer->subscribe)
             consumer.subscribed.insert(names.intern(topic));
         for (const core::TopicPartition& partition : client.consumer->assign)

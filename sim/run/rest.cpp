@@ -1,6 +1,5 @@
 #include "sim/run/rest.h"
 
-#include "core/base/corrections.h"
 #include "sim/run/process_of.h"
 #include "sim/world/app/service.h"
 
@@ -28,7 +27,7 @@ Rest::Rest(World& world, const scenario::Scenario& scenario, const AdminTasks& t
       injector_(injector),
       replication_(world.names()),
       readers_(scenario, world.names(), replication_),
-      awaits_unread_requests_(core::is_corrected(scenario.cluster.fixes)) {
+      awaits_unread_requests_(scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2)) {
     for (const scenario::Client& client : scenario.clients)
         clients_.push_back({client, world.node(client.id), commits_itself(client)});
     for (const scenario::Service& service : scenario.services)

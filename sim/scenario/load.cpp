@@ -1,6 +1,5 @@
 #include "sim/scenario/load.h"
 
-#include "core/base/corrections.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/fault_models.h"
@@ -107,21 +106,36 @@ Diagnostics without_secret_lines(const Diagnostics& errors, std::string_view byt
     return reworded;
 }
 
+core::BehaviorLevel read_behavior_level(const ShapedValue& stated, const LoadOptions& options,
+                                        Diagnostics& diagnostics) {
+    if (stated.in_file()) {
+        if (const auto level = core::behavior_level_from(stated.integer())) return *level;
+        if (stated.integer() > 0)
+            diagnostics.add(stated.place(),
+                            fmt::format("behavior.level {} needs a later release of Brokerscope; "
+                                        "upgrade, or remove the key to run with level {}",
+                                        stated.integer(), number_of(core::current_behavior_level)));
+    }
+    if (options.has_defaults_of_0_1_0) return core::BehaviorLevel::release_0_1;
+    return options.has_settings_of_0_2_0 ? core::BehaviorLevel::release_0_2
+                                         : options.behavior_level;
+}
+
 /// All of a document but its variants. What is wrong with it goes to `diagnostics`.
 Scenario resolve(const Node& document, const LoadOptions& options, Diagnostics& diagnostics) {
     const ShapedValue view(&document, scenario_shape, document.place);
     Scenario scenario;
     read_head(view, scenario);
+    const auto level = read_behavior_level(view["behavior.level"], options, diagnostics);
     const TopicDefaults defaults =
-        options.has_defaults_of_0_1_0 ? TopicDefaults::one : TopicDefaults::of_brokers;
+        level < core::BehaviorLevel::release_0_2 ? TopicDefaults::one : TopicDefaults::of_brokers;
     scenario.cluster = read_cluster(view["cluster"], diagnostics, defaults);
     read_later_topics(view["faults"], scenario.cluster, diagnostics, defaults);
     scenario.clients = read_clients(view["clients"], view["faults"], scenario.cluster, diagnostics);
-    if (options.has_defaults_of_0_1_0) {
+    scenario.cluster.fixes = scenario.cluster.fixes.at(level);
+    if (level < core::BehaviorLevel::release_0_2)
         restore_defaults_of_0_1_0(view["clients"], scenario.clients);
-        scenario.cluster.fixes = scenario.cluster.fixes.without(core::corrections_since_0_1_0);
-    }
-    if (options.has_settings_of_0_2_0) restore_settings_of_0_2_0(scenario.cluster);
+    if (level < core::BehaviorLevel::release_0_3) restore_settings_of_0_2_0(scenario.cluster);
     remark_on_cluster_settings(view["cluster"], scenario, diagnostics);
     scenario.services = read_services(view["services"], scenario, diagnostics);
     const DeclaredNames names(scenario, diagnostics);

@@ -21,12 +21,11 @@ struct LoadOptions {
     /// The text comes from a trace. Release 0.1.0 ran files with an unclosed quote, and its traces
     /// must still open, with the meaning that they had.
     bool is_from_trace = false;
-    /// The text was run by release 0.1.0, where a declared topic ignored the brokers' defaults and
-    /// every client hashed keys with murmur2.
+    /// For callers of earlier releases: the same as a `behavior_level` of 1, and of 2.
     bool has_defaults_of_0_1_0 = false;
-    /// The text was run by release 0.2.0 or earlier, which let some settings work that fail on
-    /// Kafka.
     bool has_settings_of_0_2_0 = false;
+    /// Of the file that stored the text. It applies unless the text has its own `behavior.level`.
+    core::BehaviorLevel behavior_level = core::current_behavior_level;
 };
 
 /// The scenario in `text`, which came from `file` (named in messages). The story and every variant

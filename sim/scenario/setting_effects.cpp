@@ -147,15 +147,12 @@ void restore_settings_of_0_2_0(Cluster& cluster) {
             if (config.contains(name) && server_number(config, name) > brokers)
                 config[std::string(name)] = std::to_string(brokers);
     };
-    cluster.has_outside_apis = false;
     lower(cluster.config);
     for (Broker& broker : cluster.brokers) lower(broker.config);
     for (const Controller& controller : cluster.controllers)
         if (!controller.broker.empty() &&
             controller_settings(cluster, controller) != cluster.config)
             cluster.controller_config = cluster.config;
-    if (core::coordinators_need_min_isr(cluster.fixes))
-        cluster.fixes = cluster.fixes.without(core::correction_of_coordinator_acks);
 }
 
 }  // namespace brokerscope::sim::scenario

@@ -68,6 +68,9 @@ private:
         if (!scenario_.teaches.empty()) line(0, "teaches", write_words(scenario_.teaches));
         if (!scenario_.source.empty()) line(0, "source", write_words(scenario_.source));
         line(0, "seed", fmt::format("{}", scenario_.seed));
+        if (const auto level = scenario_.cluster.fixes.behavior_level();
+            options_.behavior_level || level != core::current_behavior_level)
+            line(0, "behavior.level", std::to_string(number_of(level)));
         line(0, "duration", span(scenario_.duration));
         line(0, "until", scenario_.until ? write_event(*scenario_.until, {}) : "quiet");
         constexpr std::string_view settles[] = {"all", "core", "none"};

@@ -7,6 +7,7 @@
 #include "sim/run/run.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/session/stored_run.h"
+#include "sim/session/version.h"
 
 #include <fmt/format.h>
 
@@ -44,6 +45,11 @@ std::string repeat(const std::vector<StampedGuestInput>& inputs, Run& run) {
 
 std::expected<LoadedTrace, std::string> complete(const LoadedTrace& journal,
                                                  const std::string& path) {
+    if (!behavior_level_of(journal.header))
+        return std::unexpected(fmt::format(
+            "its server was killed, and its inputs need a later behavior level. Open it with {}, "
+            "which wrote it.",
+            journal.header.product));
     const auto outside = outside_of(journal);
     auto scenario = scenario_of(journal.header, path);
     if (!outside || !*outside || !scenario ||

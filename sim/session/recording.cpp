@@ -127,7 +127,8 @@ std::string Recording::save(const scenario::Text& title) const {
     scenario::Scenario saved = scenario();
     saved.faults.insert(saved.faults.end(), edits().begin(), edits().end());
     if (!title.by_language.empty()) saved.title = title;
-    return scenario::to_yaml(saved);
+    // An edit names the input before which it happened.
+    return scenario::to_yaml(saved, {.behavior_level = !edits().empty()});
 }
 
 std::expected<void, std::string> Recording::save_served(const std::string& path) const {

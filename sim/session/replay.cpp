@@ -4,7 +4,7 @@
 #include "sim/judge/trace/trace_difference.h"
 #include "sim/run/run.h"
 #include "sim/session/journal.h"
-#include "sim/session/release_0_1_0.h"
+#include "sim/session/version.h"
 
 #include <fmt/format.h>
 
@@ -51,7 +51,7 @@ bool run_as_far(Run& run, core::Instant until, const std::function<bool()>& go_o
 /// 0.1.0 did not name the node that a fault drew, nor report a failed metadata log directory.
 StoredSchema comparable_schema(const LoadedTrace& stored) {
     StoredSchema schema = stored.schema;
-    if (!is_by_release_0_1_0(stored.header)) return schema;
+    if (behavior_level_of(stored.header) != core::BehaviorLevel::release_0_1) return schema;
     std::erase_if(schema.kinds, [](const StoredKind& kind) {
         return kind.name == trace::LogDirFailed::kind_name;
     });
@@ -66,7 +66,9 @@ StoredSchema comparable_schema(const LoadedTrace& stored) {
 /// in such an audit?
 bool is_in_abandoned_audit(const LoadedTrace& stored, TraceReader& recorded,
                            const TraceDifference& difference) {
-    if (!is_by_release_0_1_0(stored.header) || !difference.recorded) return false;
+    if (behavior_level_of(stored.header) != core::BehaviorLevel::release_0_1 ||
+        !difference.recorded)
+        return false;
     bool gave_up = false;
     for (std::size_t place = recorded.size(); place-- > 0;) {
         const trace::Event& event = recorded.at(place);

@@ -9,7 +9,6 @@
 #include "sim/run/guest_recording.h"
 #include "sim/run/run.h"
 #include "sim/session/journal.h"
-#include "sim/session/release_0_1_0.h"
 #include "sim/session/stored_ending.h"
 #include "sim/session/stored_ledger.h"
 #include "sim/session/version.h"
@@ -261,9 +260,8 @@ scenario::LoadOptions load_options(const TraceHeader& header,
                                    const std::optional<std::string>& variant) {
     scenario::LoadOptions options{variant.value_or(header.variant), {}, header.seed};
     options.is_from_trace = true;
-    options.has_defaults_of_0_1_0 = is_by_release_0_1_0(header);
-    options.has_settings_of_0_2_0 = std::ranges::none_of(
-        header.more, [](const auto& entry) { return entry.first == "settings"; });
+    // A later release's trace still opens, because its events are stored.
+    options.behavior_level = behavior_level_of(header).value_or(core::current_behavior_level);
     for (const auto& [name, value] : header.more)
         if (name == "set") options.sets.push_back(value);
     return options;
@@ -306,7 +304,8 @@ Report judge(const StoredRun& stored) {
     const scenario::Scenario whole = with_acts(stored.scenario);
     std::optional<StoredEnding> ending = read_ending(stored.trace.header, *stored.trace.names);
     // If all faults end, nothing is impaired at the end.
-    if (!ending && !is_by_release_0_1_0(stored.trace.header) && !has_endless_fault(whole.faults))
+    if (!ending && behavior_level_of(stored.trace.header) != core::BehaviorLevel::release_0_1 &&
+        !has_endless_fault(whole.faults))
         ending.emplace();
     Judge judge(whole, *stored.trace.names, std::move(ending));
     TraceReader reader(*stored.trace.store);

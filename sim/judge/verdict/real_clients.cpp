@@ -1,6 +1,5 @@
 #include "sim/judge/verdict/real_clients.h"
 
-#include "core/base/corrections.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises_to_programs.h"
 #include "sim/judge/guarantee/terms.h"
@@ -54,7 +53,7 @@ std::optional<Promise> hidden_by_producer(Check check, const scenario::Client& c
     // Release 0.1.0 rejected transactions, so nobody knows which topics they would have written to.
     const bool is_in_scope = scope.name() == client.id || scenario.client(scope.name()) == nullptr;
     if (client.producer->config.contains("transactional.id") && is_in_scope &&
-        !core::is_corrected(scenario.cluster.fixes) &&
+        !scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2) &&
         is_one_of(check,
                   {Check::lost_acked, Check::lost_unheard, Check::dup_log, Check::order_log}))
         return Promise{.because = std::string(because::real_client_transactions),

@@ -30,6 +30,10 @@ core::WallTime wall_clock() {
 
 std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scenario scenario,
                                                                   ServerOptions options) {
+    // An earlier level would ignore the authorizer, and leave the port open.
+    if (!scenario.cluster.fixes.has(core::BehaviorLevel::release_0_3))
+        return std::unexpected(
+            "real clients need behavior level 3 or later; remove behavior.level from the scenario");
     options.gateway.ports.resize(scenario.cluster.brokers.size());
     options.gateway.release = scenario.cluster.fixes.release();
     options.gateway.is_recorded = options.records;

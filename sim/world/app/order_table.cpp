@@ -1,6 +1,5 @@
 #include "sim/world/app/order_table.h"
 
-#include "core/base/corrections.h"
 #include "core/base/mutant.h"
 
 #include <algorithm>
@@ -16,7 +15,7 @@ OrderTable::OrderTable(core::Env& env, const scenario::DatabaseSpec& spec, core:
       spec_(spec),
       producer_(producer),
       reported_(reported),
-      retries_timeouts_(core::is_corrected(fixes)),
+      retries_timeouts_(fixes.has(core::BehaviorLevel::release_0_2)),
       table_(env.tracer().intern(spec.topic)),
       relay_(env.clock(), [this] { relay(); }) {}
 

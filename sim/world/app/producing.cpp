@@ -1,6 +1,5 @@
 #include "sim/world/app/producing.h"
 
-#include "core/base/corrections.h"
 #include "core/base/hash.h"
 
 #include <algorithm>
@@ -352,7 +351,8 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
     if (spec.on_restart == scenario::OnRestart::resend)
         for (const auto& [from, to] : outbox_.unanswered())
             for (std::int64_t number = from; number < to; ++number) resend_.push_back(number);
-    if (spec.on_restart != scenario::OnRestart::again && core::is_corrected(fixes))
+    if (spec.on_restart != scenario::OnRestart::again &&
+        fixes.has(core::BehaviorLevel::release_0_2))
         for (const auto& entry : entries_) entry->resume();
 }
 

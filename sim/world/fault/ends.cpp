@@ -1,6 +1,5 @@
 // How faults end. See injector_impl.h.
 
-#include "core/base/corrections.h"
 #include "sim/scenario/disk_size.h"
 #include "sim/scenario/draw.h"
 #include "sim/scenario/fault_end.h"
@@ -76,7 +75,7 @@ void Injector::Impl::touch_attempts(FaultEffect& effect, std::optional<NodeId> o
 }
 
 void Injector::Impl::touch_attempts_of(NodeId ending) {
-    if (!core::is_corrected(scenario_.cluster.fixes)) return;
+    if (!scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2)) return;
     for (const std::shared_ptr<FaultEffect>& effect : effects_)
         if (effect->active) touch_attempts(*effect, ending);
 }
@@ -118,7 +117,7 @@ void Injector::Impl::start_on_mended(NodeId node, trace::EventId cause) {
 }
 
 void Injector::Impl::start_again(NodeId node, const FaultEffect& effect) {
-    const bool is_back = core::is_corrected(scenario_.cluster.fixes) &&
+    const bool is_back = scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2) &&
                          last_starts_[world_.names().intern(world_.name(node))] > effect.fired;
     if (!world_.has_process(node))
         world_.start(node, effect.fired);

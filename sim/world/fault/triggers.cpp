@@ -1,6 +1,5 @@
 // When faults act. See injector_impl.h.
 
-#include "core/base/corrections.h"
 #include "core/protocol/coordinator_partition.h"
 #include "sim/events/dispatch.h"
 #include "sim/scenario/draw.h"
@@ -211,7 +210,7 @@ void Injector::Impl::note_change(const trace::Event& event) {
         last_starts_[event.node] = event.id;
     // The shutdown that a restart was waiting for will never end. The crash has an end of its own.
     if (std::holds_alternative<trace::NodeCrashed>(event.payload) && !restarting_.empty() &&
-        core::is_corrected(scenario_.cluster.fixes))
+        scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2))
         restarting_.erase(node_id(event.node).value);
     if (const auto* failed = std::get_if<trace::LogDirFailed>(&event.payload))
         if (!failed->halts) offline_.insert(node_id(event.node).value);
@@ -230,7 +229,7 @@ void Injector::Impl::note_change(const trace::Event& event) {
     }
     if (!story_) return;
     note_lost_offsets(event);
-    if (core::is_corrected(scenario_.cluster.fixes)) note_removed_members(event);
+    if (scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2)) note_removed_members(event);
     note_silence(event);
     note_start(event);
     note_death(event);
@@ -398,8 +397,8 @@ Verdict Injector::Impl::judge(const Hand& hand, const trace::Event& event) {
             !counts(armed, event, &hand))
             continue;
         Hand offered = hand;
-        offered.is_taken =
-            decided.kind != Verdict::Kind::pass && core::is_corrected(scenario_.cluster.fixes);
+        offered.is_taken = decided.kind != Verdict::Kind::pass &&
+                           scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2);
         Verdict verdict = fire(armed, hand.event, &offered);
         if (decided.kind == Verdict::Kind::pass) decided = std::move(verdict);
     }

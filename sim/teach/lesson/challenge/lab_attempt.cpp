@@ -145,7 +145,8 @@ std::shared_ptr<const Recording> with_click(const Recording& run, const scenario
 
 Moves moves_in(const Recording& run, std::vector<std::string> settings) {
     std::ranges::sort(settings);
-    Moves moves{.settings = std::move(settings)};
+    Moves moves{.settings = std::move(settings),
+                .behavior_level = core::number_of(run.scenario().cluster.fixes.behavior_level())};
     for (const scenario::Fault& edit : run.edits()) moves.actions.push_back(to_yaml(edit));
     return moves;
 }
@@ -157,7 +158,11 @@ std::expected<Attempt, std::string> replay(const Lesson& lab, const Moves& moves
     if (!are_offered(moves.settings, task))
         return std::unexpected("the lab does not offer these settings");
     if (moves.actions.size() > actions_max) return std::unexpected("there are too many actions");
-    const auto story = with_settings(lab, task, moves.settings);
+    const auto level = core::behavior_level_from(moves.behavior_level);
+    if (!level)
+        return std::unexpected(fmt::format("behavior level {} needs a later release of Brokerscope",
+                                           moves.behavior_level));
+    const auto story = with_settings(lab, task, moves.settings, *level);
     if (!story) return std::unexpected(story.error());
     const auto not_offered = std::unexpected("the lab does not offer one of the actions");
     std::vector<scenario::Fault> edits;

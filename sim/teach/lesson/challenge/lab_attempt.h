@@ -9,6 +9,10 @@ namespace brokerscope::sim::lesson {
 struct Moves {
     std::vector<std::string> actions = {};   ///< each as an entry of `faults`
     std::vector<std::string> settings = {};  ///< `PATH=VALUE`
+    /// A number, because an answer file of a later release keeps its level when it is saved again.
+    std::int64_t behavior_level = core::number_of(core::current_behavior_level);
+
+    bool empty() const { return actions.empty() && settings.empty(); }
     friend auto operator<=>(const Moves&, const Moves&) = default;
 };
 

@@ -44,7 +44,7 @@ bool grade_labs(std::vector<Mark>& marks, const std::vector<const Lesson*>& labs
             if (record == nullptr) continue;
             const Lesson own = for_student(*labs[i], mark.student);
             if (const Question* question = own.steps.back().question(); question == nullptr) {
-                result.is_attempted = record->moves != Moves{};
+                result.is_attempted = !record->moves.empty();
                 if (result.is_attempted)
                     waiting[{i, variant_number(*labs[i], mark.student), record->moves}].push_back(
                         &result);

@@ -15,8 +15,10 @@ namespace brokerscope::sim::sandbox {
 
 namespace {
 
-/// With the version of the format. The time, the event and `+layer` or `-layer` follow.
-constexpr std::string_view continuation_marker = "# sandbox-continues 1 ";
+/// The version, the behavior level, the time, the event and `+layer` or `-layer` follow.
+constexpr std::string_view continuation_marker = "# sandbox-continues ";
+/// Version 1, of release 0.3.0, has no behavior level.
+constexpr int continuation_version = 2;
 constexpr std::string_view action_prefix = "sandbox-";
 
 void add_fault_at(scenario::Scenario& story, core::Instant time, scenario::Action action) {
@@ -61,11 +63,13 @@ Continuation continuation_of(const Recording& recording, Position at,
     }
     if (settled && *settled <= at.event) at.event = trace::no_event;
     return {scenario::to_yaml(story), at, staging.shown,
-            staging.hidden.with({}, {stage::Layer::score, stage::Layer::causes})};
+            staging.hidden.with({}, {stage::Layer::score, stage::Layer::causes}),
+            story.cluster.fixes.behavior_level()};
 }
 
 Recorded record(const Continuation& continuation, const std::function<bool()>& go_on) {
-    auto story = scenario::load(continuation.scenario, "the sandbox");
+    auto story = scenario::load(continuation.scenario, "the sandbox",
+                                {.behavior_level = continuation.behavior_level});
     if (story) {
         // Whole seconds, and the audit is an event that the main phase never sees.
         const core::Duration least =
@@ -73,7 +77,8 @@ Recorded record(const Continuation& continuation, const std::function<bool()>& g
         story = scenario::load(
             continuation.scenario, "the sandbox",
             {.sets = {"until=null", "until={audit.ended: {}}",
-                      "duration=" + scenario::to_string(std::max(story->duration, least))}});
+                      "duration=" + scenario::to_string(std::max(story->duration, least))},
+             .behavior_level = continuation.behavior_level});
     }
     if (!story) return std::unexpected(story.error().lines().front());
     auto made = Recording::make(std::move(*story), {}, go_on);
@@ -107,8 +112,10 @@ std::string with_changes(const Recording& recording, const std::vector<std::stri
 }
 
 std::string saved_text(const Continuation& continuation) {
-    std::string text = fmt::format("{}{}{} {}", continuation.scenario, continuation_marker,
-                                   continuation.at.time.ns, continuation.at.event.value);
+    std::string text =
+        fmt::format("{}{}{} {} {} {}", continuation.scenario, continuation_marker,
+                    continuation_version, core::number_of(continuation.behavior_level),
+                    continuation.at.time.ns, continuation.at.event.value);
     for (std::size_t i = 0; i < std::size(scenario::layer_words); ++i)
         if (const auto layer = static_cast<stage::Layer>(i);
             continuation.shown.has(layer) || continuation.hidden.has(layer))
@@ -125,6 +132,13 @@ std::optional<Continuation> parse_continuation(std::string_view file) {
     const std::string line = read.scenario.substr(start, read.scenario.find('\n', start) - start);
     read.scenario.erase(start, line.size() + 1);
     std::istringstream fields(line.substr(continuation_marker.size()));
+    int version = 0;
+    std::int64_t stated = core::number_of(core::BehaviorLevel::release_0_3);
+    if (!(fields >> version) || version < 1 || version > continuation_version) return std::nullopt;
+    if (version > 1) fields >> stated;
+    const auto level = core::behavior_level_from(stated);
+    if (!level) return std::nullopt;
+    read.behavior_level = *level;
     if (!(fields >> read.at.time.ns >> read.at.event.value) || read.at.time.ns < 0 ||
         read.at.time.ns > INT64_MAX / 2)
         return std::nullopt;

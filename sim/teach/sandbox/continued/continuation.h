@@ -18,6 +18,7 @@ struct Continuation {
     Position at;
     stage::Layers shown = {};
     stage::Layers hidden = {};
+    core::BehaviorLevel behavior_level = core::current_behavior_level;
 };
 
 using Recorded = std::expected<std::shared_ptr<const Recording>, std::string>;
@@ -36,7 +37,8 @@ std::string with_action(const Recording& recording, core::Instant now, const Act
 /// The scenario with these `PATH=VALUE` from its start. Pre: `other_settings` offered them.
 std::string with_changes(const Recording& recording, const std::vector<std::string>& sets);
 
-/// An ordinary scenario file, whose last line is a comment with the cursor and the layers.
+/// An ordinary scenario file, whose last line is a comment with the behavior level, the cursor and
+/// the layers.
 std::string saved_text(const Continuation& continuation);
 /// Nothing if the file has no such comment, or one from a later release.
 std::optional<Continuation> parse_continuation(std::string_view file);

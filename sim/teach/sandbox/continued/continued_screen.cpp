@@ -53,7 +53,8 @@ void ContinuedScreen::use(std::shared_ptr<const Recording> recording, Position a
 }
 
 Continuation ContinuedScreen::present() const {
-    return {scenario_, playhead_->position(), staging_.options().shown, staging_.options().hidden};
+    return {scenario_, playhead_->position(), staging_.options().shown, staging_.options().hidden,
+            playhead_->recording().scenario().cluster.fixes.behavior_level()};
 }
 
 std::string ContinuedScreen::scenario_text() const { return scenario_; }

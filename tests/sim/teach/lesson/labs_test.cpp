@@ -39,6 +39,22 @@ StepRecord solved_by(const Lesson& lab, const std::string& student) {
                 question->answers.begin())}};
 }
 
+TEST(Labs, an_answer_is_replayed_at_its_own_behavior_level) {
+    const Lesson& lab = *built_in_course().find("lab-keep-every-order");
+    StepRecord record = solved_by(lab, "ada");
+    record.moves.behavior_level = 2;
+    const Mark mark = handed_in(lab.id, "ada", record);
+    const Moves& moves = mark.answers.lessons.at(lab_key(lab.id, "ada")).steps.back().moves;
+    const Attempt attempt = replay(for_student(lab, "ada"), moves, always).value();
+    EXPECT_EQ(attempt.run->scenario().cluster.fixes.behavior_level(),
+              core::BehaviorLevel::release_0_2);
+
+    record.moves.behavior_level = 99;
+    const LabMark later = graded(lab.id, record);
+    EXPECT_FALSE(later.has_passed);
+    EXPECT_THAT(later.why, HasSubstr("needs a later release"));
+}
+
 TEST(Labs, twenty_students_solve_each_and_fail_by_doing_nothing_or_stopping_all_traffic) {
     const StepRecord claims{.right = true, .reached = true};
     const StepRecord stops{

@@ -201,6 +201,23 @@ TEST(Continued, a_canceled_action_changes_nothing) {
     EXPECT_FALSE(user.screen.status().can_undo);
 }
 
+TEST(ContinuedFile, keeps_its_behavior_level_through_actions) {
+    const RunPtr run = library_run("dup-lost-response");
+    Continuation from = continuation_of(*run, Playhead(run).position_at({200'000'000}), {});
+    const std::string first_version = from.scenario + "# sandbox-continues 1 200000000 0\n";
+    EXPECT_EQ(parse_continuation(first_version).value().behavior_level,
+              core::BehaviorLevel::release_0_3);
+    EXPECT_FALSE(parse_continuation(from.scenario + "# sandbox-continues 2 99 200000000 0\n"));
+
+    from.behavior_level = core::BehaviorLevel::release_0_1;
+    Visitor user(parse_continuation(saved_text(from)).value());
+    user.press({"button:crash", "node:broker-1"});
+    const Visitor later(parse_continuation(user.screen.saved_text()).value());
+    const Recording& again = later.screen.playhead().recording();
+    EXPECT_EQ(again.scenario().cluster.fixes.behavior_level(), from.behavior_level);
+    EXPECT_EQ(again.hash(), user.screen.playhead().recording().hash());
+}
+
 }  // namespace
 
 }  // namespace brokerscope::sim::sandbox
