@@ -28,10 +28,14 @@ add_test(NAME compat.library.story
 add_test(NAME compat.stored_formats
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_formats.py
                  $<TARGET_FILE:brokerscope> ${CMAKE_CURRENT_SOURCE_DIR}/9b65f67)
-set_tests_properties(compat.library.story compat.stored_formats PROPERTIES LABELS compat TIMEOUT 600)
+add_test(NAME compat.stored_formats.4fb680f
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_formats.py
+                 $<TARGET_FILE:brokerscope> ${CMAKE_CURRENT_SOURCE_DIR}/4fb680f)
+set_tests_properties(compat.library.story compat.stored_formats compat.stored_formats.4fb680f
+                     PROPERTIES LABELS compat TIMEOUT 600)
 
 # Each release's own library tests, built the way library_user is: ./dev test --all releases
-foreach(release 7c202b3 9b65f67)
+foreach(release 7c202b3 9b65f67 4fb680fc)
     add_test(NAME compat.library.tests_of_${release}
              COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/release_tests.py ${release}
                      ${PROJECT_BINARY_DIR})
@@ -47,7 +51,7 @@ if(TSHARK)
                 ${PROJECT_SOURCE_DIR}/scenarios)
     set_tests_properties(compat.pcap PROPERTIES LABELS compat TIMEOUT 600)
 else()
-    message(WARNING "tshark is missing: captures are not compared with Wireshark's reading")
+    message(STATUS "tshark is missing: captures are not compared with Wireshark's reading")
 endif()
 
 find_program(CHROMIUM NAMES chromium chromium-browser google-chrome)
@@ -61,5 +65,5 @@ if(CHROMIUM)
     set_tests_properties(compat.page compat.site PROPERTIES LABELS compat TIMEOUT 300)
     set_tests_properties(compat.site.all PROPERTIES LABELS sweep TIMEOUT 1800)
 else()
-    message(WARNING "no chromium: pages are not played in a browser")
+    message(STATUS "no chromium: pages are not played in a browser")
 endif()

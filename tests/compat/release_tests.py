@@ -74,7 +74,7 @@ def library_flags(build):
     lines = commands.decode().splitlines()
     compiling = shlex.split(next(line for line in lines if "library_user.cpp.o -c" in line))
     linking = shlex.split(lines[-1])
-    libraries = [one for one in linking if re.search(r"^-l|\.a$|\.so[.\d]*$", one)]
+    libraries = [one for one in linking if re.search(r"^-l|\.a$|_hot\.dir/.*\.o$|\.so[.\d]*$", one)]
     return (
         linking[2],  # after ": &&"
         [one for one in compiling if one.startswith(("-I", "-D", "-std"))],
@@ -85,7 +85,8 @@ def library_flags(build):
 def build_programs(programs, tree, build):
     compiler, flags, libraries = library_flags(build)
     flags += [f'-DBROKERSCOPE_SOURCE_DIR="{tree}"', f'-DBROKERSCOPE_BINARY_DIR="{build}"']
-    archives = " ".join(os.path.relpath(one, tree) for one in libraries if one.endswith(".a"))
+    own = [one for one in libraries if one.endswith((".a", ".o"))]
+    archives = " ".join(os.path.relpath(one, tree) for one in own)
     includes = " ".join(f"'<{one}>'" for one in PRECOMPILED)
     rules = f"""
 rule include

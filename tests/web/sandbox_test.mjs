@@ -68,6 +68,16 @@ await runTests(site, {
     for (const [i, link] of links.trim().split('\n').entries()) await site.visit(link, desktop, shows[i])
   },
 
+  'the link of release 4fb680f opens where it was stopped': () => {
+    const link = fs.readFileSync(`${root}/tests/compat/4fb680f/class/sandbox-link.txt`, 'utf8')
+    return site.visit(link.trim(), desktop, async page => {
+      await described(page, 'node:broker-1', /isolated/)
+      const scores = { sent: 27, processed: 20, waiting: 7, lost: 0, 'out-of-order': 3 }
+      for (const [id, count] of Object.entries(scores))
+        await described(page, `button:score:${id}`, new RegExp(`, ${count}\\b`))
+    })
+  },
+
   'a finger crashes a broker and adds another': () => site.visit('', phone, async page => {
     await press(page, 'button:crash')
     await described(page, 'button:crash', /selected/)
