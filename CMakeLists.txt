@@ -19,6 +19,7 @@ option(BROKERSCOPE_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OF
 option(BROKERSCOPE_GATHER "Compile several sources at once: far quicker from scratch, slower after an edit"
     ${within_another_project})
 option(BROKERSCOPE_PRECOMPILE "Precompile the headers that everybody reads: quicker from scratch" OFF)
+option(BROKERSCOPE_LAYERS "Gather across modules, and optimize fully only what is hot (.cmake/layers.cmake)" OFF)
 option(BROKERSCOPE_FUZZ "libFuzzer programs (clang only)" OFF)
 set(BROKERSCOPE_PORTABLE "" CACHE PATH "The toolchain of a portable build; ./dev package --target sets it")
 
@@ -93,87 +94,8 @@ if(BROKERSCOPE_FUZZ)
     target_compile_options(brokerscope_flags INTERFACE -fsanitize=fuzzer-no-link)
 endif()
 
-# With BROKERSCOPE_PRECOMPILE, the headers that most sources include are parsed once for each kind of
-# target: `product`, `sim`, `window`, `tests`, `sim_tests` and `window_tests`. That grants no include:
-# `tests/tidy` and the presets without it check them.
-set(precompiled_headers
-    <algorithm> <array> <cstdint> <deque> <expected> <functional> <map> <memory> <optional> <set> <span>
-    <string> <string_view> <utility> <variant> <vector> <fmt/format.h> <core/trace/event_sink.h>)
-set(precompiled_for_sim <nlohmann/json.hpp> <sim/scenario/scenario.h> <sim/judge/verdict/report.h>)
-set(precompiled_for_window
-    <QApplication> <QBoxLayout> <QLabel> <QMainWindow> <QMenu> <QPainter> <QPushButton> <QString> <QToolButton>
-    <sim/judge/verdict/report.h> <sim/session/recording.h>)
-function(precompile kind)
-    cmake_parse_arguments(ARG "" "" "LIBRARIES;HEADERS;OPTIONS" ${ARGN})
-    if(NOT BROKERSCOPE_PRECOMPILE)
-        return()
-    endif()
-    set(empty ${PROJECT_BINARY_DIR}/precompiled/${kind}.cpp)
-    file(CONFIGURE OUTPUT ${empty} CONTENT "")
-    add_library(precompiled_${kind} OBJECT ${empty})
-    target_link_libraries(precompiled_${kind} PRIVATE brokerscope_flags fmt::fmt ${ARG_LIBRARIES})
-    target_include_directories(precompiled_${kind} PRIVATE ${PROJECT_SOURCE_DIR})
-    target_compile_options(precompiled_${kind} PRIVATE ${ARG_OPTIONS})
-    target_precompile_headers(precompiled_${kind} PRIVATE ${precompiled_headers} ${ARG_HEADERS})
-endfunction()
-function(use_precompiled target kind)
-    if(TARGET precompiled_${kind})
-        target_link_libraries(${target} PRIVATE fmt::fmt)  # for its FMT_SHARED
-        target_precompile_headers(${target} REUSE_FROM precompiled_${kind})
-        if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-            # Unlike g++, clang opens the original headers again.
-            target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
-        endif()
-    endif()
-endfunction()
-
-# Writes sources into `folder` that include at most `size` of the given ones each, and lists them in `result`.
-# Which ones go together is found out anew when one changes (.cmake/gather.awk). They are included by
-# their path from the root. CMake's UNITY_BUILD writes absolute paths, which no other checkout finds in ccache.
-function(write_gathered result folder size)
-    set(gathered "")
-    if(ARGN)
-        file(MAKE_DIRECTORY ${folder})
-        set(members "")
-        foreach(source IN LISTS ARGN)
-            cmake_path(ABSOLUTE_PATH source NORMALIZE)
-            cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
-            list(APPEND members ${source})
-        endforeach()
-        execute_process(COMMAND awk -v size=${size} -v out=${folder} -f .cmake/gather.awk ${members}
-            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE groups COMMAND_ERROR_IS_FATAL ANY)
-        set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
-        math(EXPR last "${groups} - 1")
-        foreach(group RANGE ${last})
-            list(APPEND gathered ${folder}/unity_${group}.cpp)
-        endforeach()
-    endif()
-    set(${result} ${gathered} PARENT_SCOPE)
-endfunction()
-
-# With BROKERSCOPE_GATHER, compiles the sources of a target up to forty at a time. Those that have a deliberate
-# mistake stay among themselves, so that tests/mutants can put others in their place.
-function(gather_sources target)
-    set(plain ${ARGN})
-    list(FILTER plain INCLUDE REGEX "^[a-z][a-z_0-9/]*[.]cpp$")
-    list(LENGTH plain count)
-    if(NOT BROKERSCOPE_GATHER OR count LESS 2)
-        return()
-    endif()
-    set(mutated "")
-    foreach(source IN LISTS plain)
-        file(STRINGS ${source} has_mutant REGEX "^#include \"core/base/mutant[.]h\"" LIMIT_COUNT 1)
-        if(has_mutant)
-            list(REMOVE_ITEM plain ${source})
-            list(APPEND mutated ${source})
-        endif()
-    endforeach()
-    foreach(kind plain mutated)
-        write_gathered(groups ${CMAKE_CURRENT_BINARY_DIR}/gathered/${target}/${kind} 40 ${${kind}})
-        target_sources(${target} PRIVATE ${groups})
-    endforeach()
-    set_source_files_properties(${plain} ${mutated} PROPERTIES HEADER_FILE_ONLY ON)
-endfunction()
+include(.cmake/compile_units.cmake)
+include(.cmake/layers.cmake)
 
 # brokerscope_library(core/log SOURCES a.cpp b.cpp DEPENDS core/record core/env LIBRARIES fmt::fmt)
 #
@@ -198,10 +120,19 @@ function(brokerscope_library folder)
         target_include_directories(${target} PUBLIC ${view})
         target_link_libraries(${target} PUBLIC ${needs} ${ARG_LIBRARIES} PRIVATE brokerscope_flags)
         set_target_properties(${target} PROPERTIES AUTOMOC ${ARG_QT})
+        join_layer(is_in_layer ${target} ${folder} SOURCES ${ARG_SOURCES} LIBRARIES ${ARG_LIBRARIES})
+        if(is_in_layer)
+            return()
+        endif()
         gather_sources(${target} ${ARG_SOURCES})
+        if(BROKERSCOPE_LAYERS AND folder STREQUAL sim/app/bench)
+            use_precompiled(${target} hot_product)
+            return()
+        endif()
+        target_compile_options(${target} PRIVATE ${cold_options})
         if(ARG_QT)
             use_precompiled(${target} window)
-        elseif(folder MATCHES "^sim/" AND NOT folder MATCHES "^sim/(scenario|world)|bench")
+        elseif(folder MATCHES "^sim/" AND NOT folder MATCHES "^sim/(platform|scenario|events|world)|bench")
             use_precompiled(${target} sim)
         else()
             use_precompiled(${target} product)
@@ -215,7 +146,8 @@ endfunction()
 
 # brokerscope_test(core/log SOURCES log_test.cpp DEPENDS core/log [LABEL unit] [LIBRARIES ...])
 #
-# One GoogleTest program a folder of tests; each TEST is a test of CTest with the label (default unit).
+# One GoogleTest program a folder of tests; each TEST is a test of CTest with the label (default unit),
+# or with `exhaustive` if tests/slow_tests.txt lists it.
 function(brokerscope_test folder)
     cmake_parse_arguments(ARG "" "LABEL" "SOURCES;DEPENDS;LIBRARIES" ${ARGN})
     string(REPLACE "/" "_" target test_${folder})
@@ -242,14 +174,24 @@ function(brokerscope_test folder)
     if(folder MATCHES "^(core/|sim/(judge/trace|teach/sandbox|scenario|tell/export)$)" AND NOT ARG_LABEL STREQUAL bench)
         add_dependencies(sanitized_tests ${target})
     endif()
-    gtest_discover_tests(${target} DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 600)
+    if(ARG_LABEL MATCHES "^(unit|story|gui|scenario|tidy)$")
+        add_dependencies(module_tests ${target})
+    endif()
+    gtest_discover_tests(${target} TEST_FILTER -${exhaustive_tests} DISCOVERY_TIMEOUT 60
+                         PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 600)
+    gtest_discover_tests(${target} TEST_FILTER ${exhaustive_tests} DISCOVERY_TIMEOUT 60
+                         PROPERTIES LABELS exhaustive TIMEOUT 600)
 endfunction()
 
-precompile(product)
-precompile(sim HEADERS ${precompiled_for_sim})
+precompile(product OPTIONS ${cold_options})
+precompile(sim HEADERS ${precompiled_for_sim} <nlohmann/json.hpp> OPTIONS ${cold_options})
+if(BROKERSCOPE_LAYERS)
+    precompile(hot_product)
+    precompile(hot_sim HEADERS ${precompiled_for_sim})
+endif()
 if(BROKERSCOPE_WINDOW AND Qt6_FOUND)
     precompile(window LIBRARIES Qt6::Widgets HEADERS ${precompiled_for_window}
-               OPTIONS -DQT_NO_KEYWORDS -DQT_NO_CAST_FROM_ASCII -DQT_NO_CAST_TO_ASCII)
+               OPTIONS ${cold_options} -DQT_NO_KEYWORDS -DQT_NO_CAST_FROM_ASCII -DQT_NO_CAST_TO_ASCII)
 endif()
 
 if(BROKERSCOPE_TESTS)
@@ -257,6 +199,10 @@ if(BROKERSCOPE_TESTS)
     find_package(GTest REQUIRED)
     include(GoogleTest)
     add_custom_target(sanitized_tests)
+    add_custom_target(module_tests)  # what `./dev test` builds
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tests/slow_tests.txt)
+    file(STRINGS tests/slow_tests.txt exhaustive_tests REGEX "^[A-Z]")
+    list(JOIN exhaustive_tests : exhaustive_tests)
     # Tests include each other's support as "tests/support/…" and see nothing else of the root.
     file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/include/tests)
     file(CREATE_LINK ${PROJECT_SOURCE_DIR}/tests ${PROJECT_BINARY_DIR}/include/tests/tests SYMBOLIC)
@@ -264,6 +210,9 @@ endif()
 
 add_subdirectory(core)
 add_subdirectory(sim)
+if(BROKERSCOPE_LAYERS)
+    add_layers()
+endif()
 if(BROKERSCOPE_WINDOW AND Qt6_FOUND)
     add_subdirectory(gui)
 elseif(BROKERSCOPE_WINDOW)

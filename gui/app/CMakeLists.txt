@@ -22,4 +22,5 @@ brokerscope_library(gui/app QT
 
 add_executable(brokerscope-gui main.cpp)
 target_link_libraries(brokerscope-gui PRIVATE gui_app brokerscope_flags)
+target_compile_options(brokerscope-gui PRIVATE ${cold_options})
 use_precompiled(brokerscope-gui window)

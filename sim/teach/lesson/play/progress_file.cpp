@@ -18,31 +18,31 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-struct FieldType {
+struct JsonType {
     std::string_view description;
     bool (*matches)(const Json&);
 };
 
-constexpr FieldType boolean_type{"true or false", [](const Json& v) { return v.is_boolean(); }};
-constexpr FieldType count_type{"a count", [](const Json& v) { return v.is_number_unsigned(); }};
-constexpr FieldType string_type{"a string", [](const Json& v) { return v.is_string(); }};
-constexpr FieldType list_type{"a list", [](const Json& v) { return v.is_array(); }};
-constexpr FieldType object_type{"an object", [](const Json& v) { return v.is_object(); }};
-constexpr FieldType counts_type{"a list of answer numbers", [](const Json& v) {
+constexpr JsonType boolean_type{"true or false", [](const Json& v) { return v.is_boolean(); }};
+constexpr JsonType count_type{"a count", [](const Json& v) { return v.is_number_unsigned(); }};
+constexpr JsonType string_type{"a string", [](const Json& v) { return v.is_string(); }};
+constexpr JsonType list_type{"a list", [](const Json& v) { return v.is_array(); }};
+constexpr JsonType object_type{"an object", [](const Json& v) { return v.is_object(); }};
+constexpr JsonType counts_type{"a list of answer numbers", [](const Json& v) {
+                                   return v.is_array() &&
+                                          std::all_of(v.begin(), v.end(), count_type.matches);
+                               }};
+constexpr JsonType strings_type{"a list of strings", [](const Json& v) {
                                     return v.is_array() &&
-                                           std::all_of(v.begin(), v.end(), count_type.matches);
+                                           std::all_of(v.begin(), v.end(), string_type.matches);
                                 }};
-constexpr FieldType strings_type{"a list of strings", [](const Json& v) {
-                                     return v.is_array() &&
-                                            std::all_of(v.begin(), v.end(), string_type.matches);
-                                 }};
 // A web page stores whatever number was typed, and null for one that JSON cannot represent.
-constexpr FieldType number_type{"a number",
-                                [](const Json& v) { return v.is_number() || v.is_null(); }};
+constexpr JsonType number_type{"a number",
+                               [](const Json& v) { return v.is_number() || v.is_null(); }};
 
 struct ProgressField {
     const char* key;
-    FieldType type;
+    JsonType type;
     bool required = false;
 };
 
