@@ -17,7 +17,7 @@ configure_file(support/paths.cpp.in paths.cpp @ONLY)
 add_library(test_paths STATIC ${CMAKE_CURRENT_BINARY_DIR}/paths.cpp)
 target_include_directories(test_paths PUBLIC ${PROJECT_BINARY_DIR}/include/tests)
 
-# ./dev test runs the tests with the label `waits` in a second CTest, which keeps its logs in this folder.
+# ./dev test --rest runs the tests with the label `waits` in a second CTest, which keeps its logs in this folder.
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/waiting/CTestTestfile.cmake
      CONTENT "subdirs(../tests)\n")
 
@@ -42,6 +42,7 @@ add_subdirectory(conformance)
 add_subdirectory(install)
 add_subdirectory(web)
 if(TARGET gui_canvas)
+    add_dependencies(module_tests brokerscope-gui)
     add_subdirectory(gui)
 endif()
 if(BROKERSCOPE_FUZZ)

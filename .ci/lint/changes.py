@@ -37,6 +37,15 @@ def git(*arguments: str) -> str:
     return done.stdout
 
 
+def untracked() -> list[str]:
+    return git("ls-files", "-z", "--others", "--exclude-standard").split("\0")
+
+
+def touched_since(base: str) -> set[str]:
+    """The files of the working tree that differ from `base` in any way."""
+    return {*git("diff", "--name-only", "-z", base).split("\0"), *untracked()}
+
+
 def changes_since(base: str) -> list[Change]:
     """Compares the working tree with `base`. A file that moved is not new, and neither is an
     `#include` line, because a move rewrites those in files that are otherwise untouched."""
@@ -48,7 +57,7 @@ def changes_since(base: str) -> list[Change]:
         ) from None
     diff = ("diff", "--no-ext-diff", "--no-color", "--find-renames=40%", "-l0", base)
     new = git(*diff, "--name-only", "-z", "--diff-filter=A").split("\0")
-    new += git("ls-files", "-z", "--others", "--exclude-standard").split("\0")
+    new += untracked()
     changes = [Change(path, None) for path in new if path]
 
     lines: dict[str, set[int]] = {}

@@ -166,7 +166,7 @@ def main() -> int:
     try:
         command = COMMANDS[asked.peer](asked.folder.resolve())
     except NotThere as missing:
-        print(f"{asked.peer} needs {missing}. Run ./dev test to install it.")
+        print(f"{asked.peer} needs {missing}. Run ./dev test --rest to install it.")
         return 1
     except OldNode as needed:
         print(f"{asked.peer} is skipped: it needs {needed}")

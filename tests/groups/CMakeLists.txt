@@ -4,6 +4,7 @@ target_include_directories(group_lives PRIVATE ${PROJECT_BINARY_DIR}/include/tes
 target_link_libraries(group_lives PRIVATE sim_session brokerscope_flags)
 gather_sources(group_lives group_lives.cpp random_life.cpp)
 use_precompiled(group_lives sim)
+add_dependencies(module_tests group_lives)
 add_test(NAME groups.lives COMMAND group_lives 1 20)
 set_tests_properties(groups.lives PROPERTIES LABELS scenario TIMEOUT 300)
 # Its coordinator stands still, is replaced, and tells of a commit fifteen seconds later.

@@ -24,9 +24,9 @@ list(JOIN precompiled_headers "\n#include " includes)
 file(CONFIGURE OUTPUT common.h CONTENT "#include ${includes}\n")
 
 # probe_program(NAME COMPILER g++ FLAGS -O0) makes hash_probe_NAME with the
-# target NAME_probe, which is a part of `all` only with ALL.
+# target NAME_probe, which is no part of `all`.
 function(probe_program name)
-    cmake_parse_arguments(ARG "ALL" "COMPILER" "FLAGS" ${ARGN})
+    cmake_parse_arguments(ARG "" "COMPILER" "FLAGS" ${ARGN})
     set(folder ${CMAKE_CURRENT_BINARY_DIR}/${name})
     file(MAKE_DIRECTORY ${folder})
     set(compile ${CMAKE_CXX_COMPILER_LAUNCHER} ${ARG_COMPILER} -std=c++23 -g0 -w -ffp-contract=off
@@ -58,37 +58,30 @@ function(probe_program name)
                 -lfmt -lyaml-cpp -lz -llz4 -lsnappy -lzstd -lisal -lre2 -lsqlite3
         DEPENDS ${objects}
         COMMENT "Probe: ${name}" VERBATIM)
-    if(ARG_ALL)
-        set(all ALL)
-    endif()
-    add_custom_target(${name}_probe ${all} DEPENDS hash_probe_${name})
+    add_custom_target(${name}_probe DEPENDS hash_probe_${name})
 endfunction()
 
 add_executable(hash_probe hash_probe.cpp)
 target_link_libraries(hash_probe PRIVATE sim_session brokerscope_flags)
 use_precompiled(hash_probe sim)
+add_dependencies(module_tests hash_probe)
 
 # Each probe against scenarios/hashes.txt: the release build for seeds 1 to 3 and twice in its process,
-# the others for seed 1.
+# the others once, and without the largest scenarios.
 set(compare bash ${CMAKE_CURRENT_SOURCE_DIR}/compare_hashes.sh
     ${PROJECT_SOURCE_DIR}/scenarios/hashes.txt)
 add_test(NAME scenario.hashes.release
     COMMAND ${compare} $<TARGET_FILE:hash_probe> --seeds 1..3 --twice --expect)
 set_tests_properties(scenario.hashes.release PROPERTIES LABELS scenario TIMEOUT 900)
 
-# By default one foreign build: the other compiler and the other level at once, with the mutants compiled in
-# and none chosen, which must change nothing. `ctest -L cross` builds the others and compares them too.
+# In CI, the web engine is the second compiler (web.hashes). `ctest -L cross` builds and compares these too.
+# clang_O0 has the mutants compiled in and none chosen, which must change nothing.
+set(cross gcc_O0)
 find_program(CLANG_19 clang++-19)
 if(CLANG_19)
-    probe_program(clang_O0 ALL COMPILER ${CLANG_19} FLAGS -O0 -DBROKERSCOPE_MUTANTS)
-    add_test(NAME scenario.hashes.clang_O0
-        COMMAND ${compare} ${CMAKE_CURRENT_BINARY_DIR}/hash_probe_clang_O0 --seeds 1..1 --small)
-    set_tests_properties(scenario.hashes.clang_O0 PROPERTIES LABELS scenario TIMEOUT 900)
+    probe_program(clang_O0 COMPILER ${CLANG_19} FLAGS -O0 -DBROKERSCOPE_MUTANTS)
     probe_program(clang_O2 COMPILER ${CLANG_19} FLAGS -O2)
-    set(cross gcc_O0 clang_O2)
-else()
-    message(WARNING "clang++-19 is missing: trace hashes are compared under one compiler only")
-    set(cross gcc_O0)
+    list(APPEND cross clang_O0 clang_O2)
 endif()
 probe_program(gcc_O0 COMPILER g++ FLAGS -O0)
 foreach(name IN LISTS cross)
