@@ -75,7 +75,8 @@ void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagno
 void restore_defaults_of_0_1_0(const ShapedValue& view, std::vector<Client>& clients) {
     for (Client& client : clients) {
         const auto restore = [&](Settings& settings, core::ConfigRole role) {
-            const Node* written = view.node()->find(client.family)->find(core::to_string(role));
+            const Node* written = view.is_map() ? view.node()->find(client.family) : nullptr;
+            if (written != nullptr) written = written->find(core::to_string(role));
             for (const auto& [name, value] : defaults_of_0_1_0(client.profile, role))
                 if (settings.contains(name) && (written == nullptr || !written->find(name)))
                     settings[name] = value;
@@ -110,7 +111,8 @@ core::BehaviorLevel read_behavior_level(const ShapedValue& stated, const LoadOpt
                                         Diagnostics& diagnostics) {
     if (stated.in_file()) {
         if (const auto level = core::behavior_level_from(stated.integer())) return *level;
-        if (stated.integer() > 0)
+        // A later release's trace still opens, because its events are stored.
+        if (stated.integer() > 0 && !options.is_from_trace)
             diagnostics.add(stated.place(),
                             fmt::format("behavior.level {} needs a later release of Brokerscope; "
                                         "upgrade, or remove the key to run with level {}",

@@ -30,7 +30,10 @@ if [ -z "$build" ]; then
     configure -DBROKERSCOPE_URL="file://$folder/brokerscope.git"
     cmake --build "$folder/build" >"$folder/log" || { tail -50 "$folder/log"; exit 1; }
 else
-    configure -DFETCHCONTENT_SOURCE_DIR_BROKERSCOPE="$checkout"
+    # In a build with layers, the modules' own archives are empty.
+    layers=$(ninja -C "$build" -t commands hash_probe | tail -n 1 | tr ' ' '\n' |
+        sed -nE "s#^(CMakeFiles/|lib)layer_(core|world).*#$build/&#p; /^-l|[.]so[.0-9]*$/p" | paste -sd ' ')
+    configure -DFETCHCONTENT_SOURCE_DIR_BROKERSCOPE="$checkout" -DCMAKE_CXX_STANDARD_LIBRARIES="$layers"
     cd "$folder/build"
     for library in $(ninja -t inputs echo | grep '[.]a$'); do
         ln -s "$build/${library#_deps/brokerscope-build/}" "$library"

@@ -62,14 +62,17 @@ TEST_F(WebEngine, a_sandbox_link_keeps_the_key_and_the_value_of_a_record) {
 TEST_F(WebEngine, a_sandbox_link_opens_without_its_version_but_not_with_a_later_one) {
     const Json place = open({{"sandbox", ""}});
     Json script = Json::parse(place["sandbox"].get<std::string>());
-    EXPECT_EQ(script["version"], 3);
+    EXPECT_EQ(script["version"], 4);
+    Json of_release_0_2 = script;
+    of_release_0_2["behavior_level"] = 2;
+    script.erase("behavior_level");
     script["version"] = 2;
     script["topics"][0][0].erase(7);  // version 2 has no share groups
     EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], place["sandbox"]);
     script.erase("version");
     script["topics"][0][0].erase(6);  // version 1 cannot send by hand
-    EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], place["sandbox"]);
-    script["version"] = 4;
+    EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], of_release_0_2.dump());
+    script["version"] = 5;
     EXPECT_THAT(open({{"sandbox", script.dump()}}).value("error", ""), HasSubstr("newer"));
 }
 

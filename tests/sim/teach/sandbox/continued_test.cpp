@@ -203,7 +203,8 @@ TEST(Continued, a_canceled_action_changes_nothing) {
 
 TEST(ContinuedFile, keeps_its_behavior_level_through_actions) {
     const RunPtr run = library_run("dup-lost-response");
-    Continuation from = continuation_of(*run, Playhead(run).position_at({200'000'000}), {});
+    Continuation from =
+        continuation_of(*run, Playhead(run).position_at(core::Instant{200'000'000}), {});
     const std::string first_version = from.scenario + "# sandbox-continues 1 200000000 0\n";
     EXPECT_EQ(parse_continuation(first_version).value().behavior_level,
               core::BehaviorLevel::release_0_3);
