@@ -63,7 +63,7 @@ elseif(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(brokerscope_flags INTERFACE -Wshadow=local)
 endif()
 if(BROKERSCOPE_GATHER AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    # Else a tenth of the time goes into collecting garbage. In KiB: a compiler stays below 2 GiB.
+    # Else a tenth of the time goes into collecting garbage. The size is in KiB.
     target_compile_options(brokerscope_flags INTERFACE --param=ggc-min-heapsize=900000)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)

@@ -10,7 +10,7 @@ set(layers core world run tools)
 set(layer_folders "^core/" "^sim/(platform|scenario|events|world)" "^sim/(judge|tell|run|session)"
                   "^sim/(experiment|live|teach/(actions|playback|lesson))")
 set(layer_headers product product sim sim)
-set(sources_per_object 45)  # a compiler then stays near 2 GiB
+set(sources_per_object 45)  # a compiler then stays below 2.5 GiB
 
 set(cold_options "")
 if(BROKERSCOPE_LAYERS)
