@@ -63,7 +63,11 @@ def java(paths: list[str]) -> Iterator[Command]:
         libraries = install("java", pom, pom.parent.name) / "*" if pom else jars
         with tempfile.TemporaryDirectory() as classes:
             strict = ["-Xlint:all,-classfile,-path", "-Werror", "-proc:none"]
-            yield ["javac", *strict, "-cp", libraries, "-d", classes, *sources]
+            # A changed file uses classes whose files have not changed.
+            roots = sorted(pom.parent.glob("src/*/java")) if pom else []
+            roots += sorted({Path(source).parent for source in sources})
+            others = ["-implicit:none", "-sourcepath", os.pathsep.join(map(str, roots))]
+            yield ["javac", *strict, *others, "-cp", libraries, "-d", classes, *sources]
 
 
 def javascript(paths: list[str]) -> Iterator[Command]:
