@@ -18,6 +18,7 @@ constexpr std::string_view start_offsets_file = "log-start-offset-checkpoint";
 constexpr std::string_view metadata_log_topic = "__cluster_metadata";
 constexpr std::string_view removed_suffix = "-delete";
 constexpr std::string_view stray_suffix = "-stray";
+constexpr std::size_t file_name_bytes_max = 255;
 /// What CleanShutdownFileHandler.java writes around the epoch.
 constexpr std::string_view marker_head = R"({"version":0,"brokerEpoch":)";
 
@@ -186,8 +187,10 @@ LogManager::Done LogManager::remove_directory(const std::string& name) {
 
 std::string LogManager::name_when_out(const TopicPartition& partition,
                                       std::string_view suffix) const {
-    return fmt::format("{}.{}{}", directory_name(partition), to_string(topic_id(partition)),
-                       suffix);
+    // The topic ID keeps a shortened name unique (LocalLog.logDirNameWithSuffixCappedLength).
+    const std::string ending =
+        fmt::format("-{}.{}{}", partition.partition, to_string(topic_id(partition)), suffix);
+    return partition.topic.substr(0, file_name_bytes_max - ending.size()) + ending;
 }
 
 /// Closes the log and gives its directory a name by which nobody takes it for one, wherever what

@@ -21,6 +21,17 @@ bool is_reported(const Failure& failure) {
     return failure != nullptr && failure->how == How::reported;
 }
 
+/// Real file systems reject such a name, so a test must see that too.
+bool has_overlong_name(std::string_view path) {
+    constexpr std::size_t name_bytes_max = 255;
+    while (path.size() > name_bytes_max) {
+        const std::size_t slash = path.find('/');
+        if (slash > name_bytes_max) return true;
+        path.remove_prefix(slash + 1);
+    }
+    return false;
+}
+
 /// `orders-0/00000000000000000000.log`, and not what the cluster keeps for itself.
 bool holds_records_of_clients(std::string_view path) {
     if (!path.ends_with(".log")) return false;
@@ -190,6 +201,7 @@ StorageResult<std::unique_ptr<core::File>> DiskStorage::open(std::string_view pa
     if (inode && mode == core::OpenMode::create_new) return failed(StorageError::exists);
     if (!inode) {
         if (mode == core::OpenMode::existing) return failed(StorageError::not_found);
+        if (has_overlong_name(path)) return failed(StorageError::io);
         if (begin_change(disk) == Applied::whole) inode = disk.create(path);
         if (is_gone_) return failed(StorageError::gone);
     }
@@ -210,6 +222,7 @@ StorageResult<void> DiskStorage::rename(std::string_view from, std::string_view 
     if (is_gone_) return failed(StorageError::gone);
     Disk& disk = mounts_.of(from);
     charge_call(disk);
+    if (has_overlong_name(to)) return failed(StorageError::io);
     const Applied applied = begin_change(disk);
     const bool found = applied != Applied::whole || disk.rename(from, to);
     if (is_gone_) return failed(StorageError::gone);

@@ -48,6 +48,16 @@ TEST(Disk, a_process_finds_what_it_wrote) {
               StorageError::exists);
 }
 
+TEST(Disk, rejects_a_name_of_more_than_255_bytes_as_real_file_systems_do) {
+    Machine machine;
+    const std::string longest(255, 't');
+    machine.write(longest + '/' + longest, "fits");
+    EXPECT_EQ(machine.storage.open(longest + "t/a", OpenMode::create_new).error(),
+              StorageError::io);
+    EXPECT_EQ(machine.storage.rename(longest, longest + 't').error(), StorageError::io);
+    EXPECT_EQ(*machine.storage.list(""), std::vector{longest});
+}
+
 TEST(Disk, lists_the_names_directly_below_a_directory_once_and_sorted) {
     Machine machine;
     for (const char* path : {"a/x", "a/y/1", "a/y/2", "a-1/x", "ab"}) machine.write(path, "");
