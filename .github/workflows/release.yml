@@ -21,7 +21,7 @@ jobs:
         include:
           - {system: ubuntu-22.04, target: linux-x86_64}
           - {system: ubuntu-24.04-arm, target: linux-aarch64}
-          - {system: macos-14, target: macos-arm64}
+          - {system: macos-15, target: macos-arm64}
           - {system: windows-2022, target: windows-x86_64}
     runs-on: ${{ matrix.system }}
     defaults: {run: {shell: bash}}
@@ -37,3 +37,4 @@ jobs:
         run: |
           docker load -i brokerscope-*-${{ matrix.target }}.oci.tar
           docker run --rm "$(brokerscope-*/bin/brokerscope --version | tr ' ' :)" serve --for 1s
+          docker compose -f brokerscope-*/share/brokerscope/docs/examples/compose.yaml up --wait

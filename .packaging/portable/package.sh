@@ -12,14 +12,23 @@ source .packaging/bundles.sh
 # shellcheck source=.packaging/portable/targets.sh
 source .packaging/portable/targets.sh
 
-# write_npm_package PREFIX CPU OS
+# write_npm_package NAME TARGET...: one package for these targets, so that a team can commit it.
 write_npm_package() {
+    local name=$1 target folder
+    shift
     cp -r sim/live/fixtures/node "$work"
-    cp -r "$1" "$work/node/native"
     cp LICENSE "$work/node"
-    (cd "$work/node" && npm pkg set "version=$version" "cpu[0]=$2" "os[0]=$3" \
-        "bin.brokerscope=$(echo native/bin/*)" && npm pack --silent >/dev/null)
-    mv "$work"/node/*.tgz "$out/${1##*/}.npm.tgz"
+    mkdir "$work/node/native"
+    for target in "$@"; do
+        cp -r "$work/brokerscope-$version-$target" "$work/node/native/${node_names[$target]}"
+    done
+    # One target's package installs only there, and npm links the executable itself.
+    folder=${node_names[$1]}
+    (cd "$work/node" && npm pkg set "version=$version" &&
+        if [ $# -eq 1 ]; then
+            npm pkg set "cpu[0]=${folder#*-}" "os[0]=${folder%-*}" "bin.brokerscope=$(echo native/*/bin/*)"
+        fi && npm pack --silent >/dev/null)
+    mv "$work"/node/*.tgz "$out/$name.npm.tgz"
     rm -r "$work/node"
 }
 
@@ -36,21 +45,17 @@ write_image() {
     umoci raw add-layer --image "$image" "$work/layer.tar"
     umoci config --image "$image" --architecture "$2" --config.user $user:$user --config.workingdir /data \
         --config.entrypoint /usr/bin/brokerscope --config.exposedports=909{2,3,4}/tcp \
-        --config.cmd={serve,--address,0.0.0.0,--advertise,localhost,--port,9092}
+        --config.cmd={serve,--address,0.0.0.0,--advertise,localhost,--port,9092} \
+        --config.env BROKERSCOPE_READY_FILE=/tmp/ready.json
+    /usr/bin/python3 -B .packaging/portable/finish_image.py "$work/image" "brokerscope:$version"
     umoci gc --layout "$work/image"
-    # Without its containerd store, `docker load` needs this list too.
-    (cd "$work/image" && /usr/bin/python3 - "brokerscope:$version" >manifest.json) <<'PYTHON'
-import json, sys
-path = lambda blob: "blobs/" + blob["digest"].replace(":", "/")
-image = json.load(open(path(json.load(open("index.json"))["manifests"][0])))
-layers = list(map(path, image["layers"]))
-print(json.dumps([{"Config": path(image["config"]), "RepoTags": sys.argv[1:], "Layers": layers}]))
-PYTHON
     tar -cf "$out/${1##*/}.oci.tar" -C "$work/image" blobs index.json manifest.json oci-layout
     rm -r "$work"/{image,layer}
 }
 
-declare -A node_names=([x86_64]=x64 [aarch64]=arm64) oci_names=([x86_64]=amd64 [aarch64]=arm64)
+declare -A node_names=([linux-x86_64]=linux-x64 [linux-aarch64]=linux-arm64 [macos-arm64]=darwin-arm64
+    [windows-x86_64]=win32-x64)
+declare -A oci_names=([x86_64]=amd64 [aarch64]=arm64)
 for target in "$@"; do
     choose_target "$target"
     name=brokerscope-$version-$target
@@ -65,14 +70,15 @@ for target in "$@"; do
         tar -czf "$out/$name.tar.gz" -C "$work" --owner=0 --group=0 "$name"
     fi
     case $system in
-        Linux) os=linux tag=manylinux2014_$machine.manylinux_2_17_$machine.musllinux_1_1_$machine ;;
-        Darwin) os=darwin tag=macosx_13_0_arm64 ;;
-        Windows) os=win32 tag=win_amd64 ;;
+        Linux) tag=manylinux2014_$machine.manylinux_2_17_$machine.musllinux_1_1_$machine ;;
+        Darwin) tag=macosx_13_0_arm64 ;;
+        Windows) tag=win_amd64 ;;
     esac
     write_wheel "$work/$name" "$tag"
-    write_npm_package "$work/$name" "${node_names[$machine]}" "$os"
+    write_npm_package "$name" "$target"
     [ "$system" != Linux ] || write_image "$work/$name" "${oci_names[$machine]}"
     add_to_jar "$work/$name" "$target"
 done
+[ $# -eq 1 ] || write_npm_package "brokerscope-$version" "$@"
 write_jar
 echo "The packages are in build/portable. docs/install.md shows how to install them."

@@ -3,7 +3,10 @@
 #include "core/base/assert.h"
 #include "core/metadata/acls.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <array>
 #include <vector>
 
 namespace brokerscope::core {
@@ -35,10 +38,12 @@ bool is_unrestricted(const BrokerConfig& config, const PeerIdentity& peer) {
            std::ranges::count(config.super_users, peer.principal) > 0;
 }
 
-Access::Access(const MetadataImage& image, const BrokerConfig& config, PeerIdentity peer)
+Access::Access(const MetadataImage& image, const BrokerConfig& config, PeerIdentity peer,
+               const DenialLog* log)
     : image_(&image),
       peer_(std::move(peer)),
-      allows_without_acl_(config.allow_everyone_if_no_acl_found) {
+      allows_without_acl_(config.allow_everyone_if_no_acl_found),
+      log_(log) {
     ASSERT(!is_unrestricted(config, peer_));
 }
 
@@ -50,6 +55,29 @@ bool Access::applies(const AclBinding& acl, AclOperation operation) const {
 }
 
 bool Access::allows(AclOperation operation, ResourceType type, std::string_view name) const {
+    if (decide(operation, type, name)) return true;
+    denial_ = Denial{operation, type, std::string(name)};
+    return false;
+}
+
+void Access::log_denial() const {
+    // As kafka-acls.sh spells them, in the order of their codes.
+    constexpr auto operations = std::to_array<std::string_view>(
+        {"Unknown", "Any", "All", "Read", "Write", "Create", "Delete", "Alter", "Describe",
+         "ClusterAction", "DescribeConfigs", "AlterConfigs", "IdempotentWrite", "CreateTokens",
+         "DescribeTokens", "TwoPhaseCommit"});
+    constexpr auto types =
+        std::to_array<std::string_view>({"Unknown", "Any", "Topic", "Group", "Cluster",
+                                         "TransactionalId", "DelegationToken", "User"});
+    const std::optional<Denial> denial = std::exchange(denial_, std::nullopt);
+    if (!denial || log_ == nullptr || !*log_) return;
+    (*log_)(fmt::format("denied {} on {}:{} to {} from {}",
+                        operations.at(static_cast<std::size_t>(denial->operation)),
+                        types.at(static_cast<std::size_t>(denial->type)), denial->name,
+                        peer_.principal, peer_.host));
+}
+
+bool Access::decide(AclOperation operation, ResourceType type, std::string_view name) const {
     ASSERT(operation > AclOperation::all, "a request needs one specific operation");
     bool is_covered = false;
     bool is_allowed = false;
@@ -65,7 +93,8 @@ bool Access::allows(AclOperation operation, ResourceType type, std::string_view 
 
 bool Access::allows_on_any(AclOperation operation, ResourceType type) const {
     // Kafka tries this name first, which is how allow.everyone.if.no.acl.found takes effect.
-    if (allows(operation, type, "hardcode")) return true;
+    if (decide(operation, type, "hardcode")) return true;
+    denial_ = Denial{operation, type, "*"};
     std::vector<const AclBinding*> grants;
     std::vector<const AclBinding*> denials;
     for (const auto& [acl, id] : image_->acls())
@@ -83,7 +112,7 @@ void Access::narrow(std::int32_t& operations, ResourceType type, std::string_vie
     if (type == ResourceType::cluster && !allows_on_cluster(AclOperation::describe)) bits = 0;
     for (unsigned code = 0; (bits >> code) != 0; ++code)
         if (const std::uint32_t bit = 1U << code;
-            (bits & bit) != 0 && !allows(static_cast<AclOperation>(code), type, name))
+            (bits & bit) != 0 && !decide(static_cast<AclOperation>(code), type, name))
             bits &= ~bit;
     operations = static_cast<std::int32_t>(bits);
 }

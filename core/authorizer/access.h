@@ -9,6 +9,9 @@
 #include "core/protocol/peer_identity.h"
 
 #include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -19,9 +22,12 @@ bool is_unrestricted(const BrokerConfig& config, const PeerIdentity& peer);
 
 class Access {
 public:
-    /// `image` outlives this and its copies, which see its later changes. Pre: `peer` is
-    /// restricted.
-    Access(const MetadataImage& image, const BrokerConfig& config, PeerIdentity peer);
+    using DenialLog = std::function<void(const std::string&)>;
+
+    /// `image` and `log` outlive this and its copies, which see later changes of the image. Pre:
+    /// `peer` is restricted.
+    Access(const MetadataImage& image, const BrokerConfig& config, PeerIdentity peer,
+           const DenialLog* log = nullptr);
 
     bool allows(AclOperation operation, ResourceType type, std::string_view name) const;
     bool allows_on_cluster(AclOperation operation) const {
@@ -33,14 +39,29 @@ public:
     /// requested (AuthHelper.authorizedOperations).
     void narrow(std::int32_t& operations, ResourceType type, std::string_view name) const;
 
+    /// Logs the latest check that failed, once. A rule calls it when it denies something, because
+    /// a check also fails when it only hides a resource from a list, or when another one suffices.
+    void log_denial() const;
+    /// For a check whose failure had no consequence.
+    void forget_denial() const { denial_.reset(); }
+
     const MetadataImage& image() const { return *image_; }
 
 private:
+    struct Denial {
+        AclOperation operation;
+        ResourceType type;
+        std::string name;
+    };
+
+    bool decide(AclOperation operation, ResourceType type, std::string_view name) const;
     bool applies(const AclBinding& acl, AclOperation operation) const;
 
     const MetadataImage* image_;
     PeerIdentity peer_;
     bool allows_without_acl_;
+    const DenialLog* log_;
+    mutable std::optional<Denial> denial_;
 };
 
 }  // namespace brokerscope::core

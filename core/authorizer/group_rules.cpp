@@ -43,7 +43,8 @@ void require_subscription(Screen<Body>& screen) {
     require_group(screen);
     screen.may_use_topic = std::bind_front(&Rights::on_topic, screen.rights);
     const auto& topics = screen.body.subscribed_topic_names;
-    if (!screen.denial && topics && !std::ranges::all_of(*topics, screen.may_use_topic))
+    const auto may_use = [&](const std::string& name) { return screen.rights.on_topic(name); };
+    if (!screen.denial && topics && !std::ranges::all_of(*topics, may_use))
         screen.deny({.error_code = ErrorCode::topic_authorization_failed});
 }
 

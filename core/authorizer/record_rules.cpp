@@ -42,9 +42,11 @@ void authorize(Screen<ProduceRequest>& screen) {
 /// The handler asks for each partition, because a session has some that the request omits.
 void authorize(Screen<FetchRequest>& screen) {
     if (screen.body.replica_id < 0 && screen.body.replica_state.replica_id < 0)
-        screen.may_use_topic = std::bind_front(&Rights::on_topic, screen.rights);
-    else if (!screen.rights.on_cluster())
+        screen.may_use_topic = std::bind_front(&Rights::on_topic_or_log, screen.rights);
+    else if (!screen.rights.on_cluster()) {
+        screen.rights.access.log_denial();
         screen.may_use_topic = [](std::string_view) { return false; };
+    }
 }
 
 void authorize(Screen<ListOffsetsRequest>& screen) { screen.take_out_denied_topics(); }

@@ -40,6 +40,12 @@ struct Rights {
     bool on_topic(std::string_view name) const {
         return access.allows(needs.topic, ResourceType::topic, name);
     }
+    /// For a topic that the handler rejects itself.
+    bool on_topic_or_log(std::string_view name) const {
+        if (on_topic(name)) return true;
+        access.log_denial();
+        return false;
+    }
     /// An unknown ID ends here. The topic could appear before the request is complete.
     ErrorCode topic_error(const auto& topic, bool is_by_id) const {
         const TopicImage* known = is_by_id ? access.image().find_topic(topic.topic_id) : nullptr;
@@ -63,7 +69,10 @@ struct Screen {
     std::vector<std::function<void(Response&)>> amendments = {};  ///< applied in this order
     TopicFilter may_use_topic = {};
 
-    void deny(Response response) { denial = std::move(response); }
+    void deny(Response response) {
+        rights.access.log_denial();
+        denial = std::move(response);
+    }
 
     /// `change(rights, response)` runs when the handler responds.
     void amend(auto change) {
@@ -80,7 +89,11 @@ struct Screen {
         std::vector<Result> denied;
         std::erase_if(parts, [&](const Part& part) {
             Result result;
-            if (!is_denied(part, result)) return false;
+            if (!is_denied(part, result)) {
+                rights.access.forget_denial();
+                return false;
+            }
+            rights.access.log_denial();
             denied.push_back(std::move(result));
             return true;
         });

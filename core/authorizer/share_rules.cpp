@@ -13,7 +13,7 @@ void authorize_share_session(Screen<Body>& screen) {
     const auto& group = screen.body.group_id;
     if (group && !screen.rights.on_group(*group))
         screen.deny({.error_code = ErrorCode::group_authorization_failed});
-    screen.may_use_topic = std::bind_front(&Rights::on_topic, screen.rights);
+    screen.may_use_topic = std::bind_front(&Rights::on_topic_or_log, screen.rights);
 }
 
 template <class Body>

@@ -106,6 +106,7 @@ void authorize(Screen<DescribeTopicPartitionsRequest>& screen) {
     if (topics.empty())
         for (const auto& [name, id] : screen.rights.access.image().topic_ids())
             if (screen.rights.on_topic(name)) topics.push_back({name});
+    screen.rights.access.forget_denial();
     std::erase_if(topics, [&](const auto& topic) { return topic.name < first; });
     screen.amend([](const Rights& rights, DescribeTopicPartitionsResponse& response) {
         narrow_operations(rights, response.topics);

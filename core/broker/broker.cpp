@@ -305,6 +305,10 @@ void Broker::Impl::join_cluster() {
     if (options_.outside)
         config.listeners.push_back(
             {.name = std::string(outside_listener), .endpoint = options_.outside->advertised});
+    ASSERT(options_.more_outside.size() <= more_outside_listeners.size());
+    for (std::size_t i = 0; i < options_.more_outside.size(); ++i)
+        config.listeners.push_back({.name = std::string(more_outside_listeners[i]),
+                                    .endpoint = options_.more_outside[i].advertised});
     BrokerLifecycleListener listener{.on_caught_up = [this] { on_caught_up(); },
                                      .on_unfenced = [] {},
                                      .on_may_shut_down = [this] { stop(); },
@@ -348,6 +352,7 @@ void Broker::Impl::on_caught_up() {
     quotas_.apply(observer_.image().client_quotas());
     env_.network().listen(options_.port);
     if (options_.outside) env_.network().listen(options_.outside->port);
+    for (const OutsideListener& more : options_.more_outside) env_.network().listen(more.port);
     lifecycle_->ready_to_unfence();
 }
 
@@ -530,9 +535,12 @@ void Broker::on_connected(ConnectionId connection) {
     if (NetworkClient* client = impl_->client_of(connection)) client->on_connected(connection);
 }
 void Broker::on_accepted(ConnectionId connection, std::int32_t port) {
-    const auto& outside = impl_->options_.outside;
-    impl_->queue_.on_accepted(
-        connection, outside && outside->port == port ? outside_listener : client_listener);
+    const BrokerOptions& options = impl_->options_;
+    std::string_view listener =
+        options.outside && options.outside->port == port ? outside_listener : client_listener;
+    for (std::size_t i = 0; i < options.more_outside.size(); ++i)
+        if (options.more_outside[i].port == port) listener = more_outside_listeners[i];
+    impl_->queue_.on_accepted(connection, listener);
 }
 void Broker::on_frame(ConnectionId connection, Frame frame) {
     if (NetworkClient* client = impl_->client_of(connection))

@@ -16,6 +16,7 @@
 #include "core/metadata/voters.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -54,6 +55,10 @@ struct BrokerOptions {
     bool advertises_outside_apis = false;
     /// Serves and advertises the APIs of share groups.
     bool has_share_groups = false;
+    /// Further listeners like `outside`, named as in `more_outside_listeners`.
+    std::vector<OutsideListener> more_outside = {};
+    /// Gets a sentence for each request that the ACLs deny, like Kafka's authorizer log.
+    std::function<void(const std::string&)> authorizer_log = {};
 };
 
 class MetadataImage;

@@ -4,6 +4,7 @@
 
 #include "core/env/network.h"
 
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -13,6 +14,9 @@ namespace brokerscope::core {
 inline constexpr std::string_view client_listener = "PLAINTEXT";
 /// For clients of another network.
 inline constexpr std::string_view outside_listener = "EXTERNAL";
+/// For the clients of further networks.
+inline constexpr auto more_outside_listeners = std::to_array<std::string_view>(
+    {"EXTERNAL_2", "EXTERNAL_3", "EXTERNAL_4", "EXTERNAL_5", "EXTERNAL_6"});
 
 struct OutsideListener {
     std::int32_t port = 0;  ///< on which the broker listens

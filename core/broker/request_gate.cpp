@@ -61,9 +61,12 @@ bool admit_request(Request& request, RequestQueue& queue, const BrokerOptions& o
             queue.answer(id, SaslHandshakeResponse{ErrorCode::illegal_sasl_state});
         return false;
     }
-    if (id.listener != outside_listener || is_unrestricted(options.config, queue.peer(id)))
+    if (!id.listener.starts_with(outside_listener) ||
+        is_unrestricted(options.config, queue.peer(id)))
         return true;
-    return apply_acls(request, queue, {image, options.config, queue.peer(id)}, options.config);
+    return apply_acls(request, queue,
+                      {image, options.config, queue.peer(id), &options.authorizer_log},
+                      options.config);
 }
 
 }  // namespace brokerscope::core

@@ -148,7 +148,10 @@ void Controller::Impl::become_active() {
     sessions_ = BrokerSessions{options_.config.broker_session_timeout};
     for (const auto& [id, broker] : image_.brokers()) sessions_.begin(id, broker.fenced, now);
     for (PeriodicTask* task : {&session_check_, &balance_, &unclean_}) task->begin();
-    if (image_.features().empty() && !propose(bootstrap_records())) return;
+    // A later release that starts on an earlier one's log upgrades its features.
+    const bool gains_elr =
+        options_.fixes.has(Fix::kip_966) && image_.feature_level(elr_feature) == 0;
+    if ((image_.features().empty() || gains_elr) && !propose(bootstrap_records())) return;
     expect_tasks();
     // Zero turns the no-op records off (KafkaConfig.metadataMaxIdleIntervalNs).
     if (options_.config.metadata_max_idle_interval > Duration{})
@@ -177,7 +180,7 @@ MetadataRecords Controller::Impl::bootstrap_records() const {
         FeatureLevelRecord{std::string(elr_feature), elr ? std::int16_t{1} : std::int16_t{0}});
     // Who is eligible is judged by one min.insync.replicas: no broker may have another one of its
     // own (ActivationRecordsGenerator.recordsForEmptyLog, KAFKA-16540).
-    if (elr)
+    if (elr && !image_.default_config().contains("min.insync.replicas"))
         records.emplace_back(
             ConfigRecord{broker_resource, "", "min.insync.replicas",
                          std::to_string(options_.config.topic.min_insync_replicas)});

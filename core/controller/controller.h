@@ -35,6 +35,8 @@ struct ControllerOptions {
     bool advertises_outside_apis = false;
     /// Groups can have their own settings even without those APIs.
     bool has_group_settings = false;
+    /// The brokers' file system ignores case, so `Orders` and `orders` would share their files.
+    bool ignores_file_name_case = false;
 };
 
 class Controller final : public Handler {

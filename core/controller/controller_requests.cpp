@@ -225,7 +225,8 @@ void Controller::Impl::create_topics(const Request& request) {
             .default_replication_factor = options_.config.default_replication_factor,
             .ids = ids,
             .placement = placement,
-            .settings = &options_.config.settings};
+            .settings = &options_.config.settings,
+            .ignores_case = options_.ignores_file_name_case};
         MetadataRecords records;
         const CreateTopicsResponse response = core::create_topics(creator, body, records);
         if (propose(records)) answer(request, response);

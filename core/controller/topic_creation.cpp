@@ -60,6 +60,24 @@ Decided<void> check_name(const MetadataImage& image, const Topic& topic) {
     return {};
 }
 
+/// `added` has the topics that the same request creates.
+Decided<void> check_case(const MetadataImage& image, const MetadataRecords& added,
+                         const std::string& wanted) {
+    const auto lowercase = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
+    std::string twin;
+    const auto compare = [&](const std::string& name) {
+        if (name != wanted && std::ranges::equal(name, wanted, {}, lowercase, lowercase))
+            twin = name;
+    };
+    for (const auto& [name, id] : image.topic_ids()) compare(name);
+    for (const MetadataRecord& record : added)
+        if (const auto* topic = std::get_if<TopicRecord>(&record)) compare(topic->name);
+    if (twin.empty()) return {};
+    return refuse(ErrorCode::invalid_topic,
+                  fmt::format("Topic '{}' collides with '{}', because the file system ignores case",
+                              wanted, twin));
+}
+
 /// Replicas as a person wrote them: brokers that there are, each once.
 Decided<Replicas> take_replicas(const MetadataImage& image, const std::vector<std::int32_t>& ids) {
     Replicas replicas = replicas_of(ids);
@@ -295,7 +313,12 @@ CreateTopicsResponse create_topics(const TopicCreator& creator, const CreateTopi
         const int times = std::exchange(named[topic.name], 0);
         if (times == 0) continue;
         Decided<Result> made = refuse(ErrorCode::invalid_request, "Duplicate topic name.");
-        if (times == 1) made = create_topic(creator, topic, added);
+        const Decided<void> is_distinct =
+            creator.ignores_case ? check_case(creator.image, added, topic.name) : Decided<void>{};
+        if (!is_distinct)
+            made = std::unexpected(is_distinct.error());
+        else if (times == 1)
+            made = create_topic(creator, topic, added);
         if (std::ssize(added) > records_max)
             return refuse_all(request, "Unable to perform excessively large batch operation.");
         if (!made) {

@@ -25,6 +25,7 @@ struct TopicCreator {
     RandomStream& ids;                            ///< ids of topics
     RandomStream& placement;                      ///< where stripes begin
     const ConfigMap* settings = nullptr;          ///< with which the controller was started
+    bool ignores_case = false;                    ///< see ControllerOptions
 };
 
 /// Appends the records of the topics that can be made, unless the request only asks whether they

@@ -17,6 +17,8 @@ struct Abilities {
     bool has_posix_shell = true;
     /// On Windows, SO_REUSEADDR would take over a port on which another process listens.
     bool needs_reuse_address = true;
+    /// On macOS, a connection hangs if its port is bound but does not listen.
+    bool refuses_at_bound_port = true;
 };
 Abilities abilities();
 

@@ -74,6 +74,8 @@ bool reserve_space(int descriptor, std::int64_t size) {
            errno == EOPNOTSUPP;
 }
 
+Abilities abilities() { return {}; }
+
 std::string executable_path() {
     std::error_code ignored;
     return std::filesystem::read_symlink("/proc/self/exe", ignored);

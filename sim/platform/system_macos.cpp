@@ -84,6 +84,8 @@ bool reserve_space(int descriptor, std::int64_t size) {
     return ::fcntl(descriptor, F_PREALLOCATE, &wanted) != -1 || errno != ENOSPC;
 }
 
+Abilities abilities() { return {.refuses_at_bound_port = false}; }
+
 std::string executable_path() {
     std::array<char, PROC_PIDPATHINFO_MAXSIZE> path{};
     ::proc_pidpath(::getpid(), path.data(), sizeof path);

@@ -34,8 +34,6 @@ void on_fatal_signal(int signal) {
 
 }  // namespace
 
-Abilities abilities() { return {}; }
-
 void prepare_process() {
     // These failures are reported by the write that causes them.
     for (const int signal : {SIGPIPE, SIGXFSZ}) (void)std::signal(signal, SIG_IGN);

@@ -149,6 +149,8 @@ std::vector<core::ControllerOptions> controller_options(const scenario::Scenario
         options.advertises_tool_apis = listed.tools;
         options.advertises_outside_apis = listed.security;
         options.has_group_settings = !scenario.cluster.groups.empty();
+        options.ignores_file_name_case =
+            scenario.came.outside && scenario.came.outside->ignores_file_name_case;
         apply(options.config, scenario::controller_settings(scenario.cluster, controller));
     }
     return all;
@@ -213,6 +215,14 @@ std::unique_ptr<core::Broker> make_broker(World& world, core::Env& env,
     return std::make_unique<core::Broker>(env, std::move(options));
 }
 
+void open_to_outside(core::BrokerOptions& options, const Outside& outside, std::size_t broker) {
+    std::int32_t port = outside_port;
+    options.outside = {.port = port, .advertised = outside.advertised.at(broker)};
+    for (std::size_t i = broker; i < outside.more_advertised.size(); i += outside.advertised.size())
+        options.more_outside.push_back({.port = ++port, .advertised = outside.more_advertised[i]});
+    options.authorizer_log = outside.authorizer_log;
+}
+
 void add_servers(World& world, const scenario::Scenario& scenario, const Outside* outside) {
     const CpuModel cpu = cpu_of(scenario.cluster.cpu);
     std::vector<MakeProcess> makers = controller_makers(world, controller_options(scenario));
@@ -224,8 +234,7 @@ void add_servers(World& world, const scenario::Scenario& scenario, const Outside
     for (std::size_t i = 0; i < scenario.cluster.brokers.size(); ++i) {
         const scenario::Broker& broker = scenario.cluster.brokers[i];
         core::BrokerOptions options = broker_options(scenario, broker);
-        if (outside != nullptr)
-            options.outside = {.port = outside_port, .advertised = outside->advertised.at(i)};
+        if (outside != nullptr) open_to_outside(options, *outside, i);
         world.add_node(
             {.name = broker.id,
              .lanes = options.config.num_io_threads,

@@ -1,6 +1,7 @@
 #include "sim/run/guest_recording.h"
 
 #include "core/base/varint.h"
+#include "core/broker/listeners.h"
 #include "sim/run/guest_topics.h"
 #include "sim/scenario/forms.h"
 
@@ -20,6 +21,9 @@ namespace {
 
 constexpr std::string_view advertised_key =
     "advertised";  ///< HOST:PORT of a broker, in their order
+constexpr std::string_view more_advertised_key = "more_advertised";
+/// An `open` stores its broker and its listener as one number.
+constexpr std::uint64_t listener_step = 1 << 16;
 constexpr std::string_view time_zero_key = "time_zero_ms";
 /// The year 2100: a damaged file must not overflow the nanoseconds of a capture.
 constexpr std::int64_t time_zero_max = 4'102'444'800'000;
@@ -55,7 +59,10 @@ public:
         if (kind > static_cast<std::uint64_t>(GuestInput::Kind::end)) is_good_ = false;
         came.input.kind = static_cast<GuestInput::Kind>(kind);
         if (came.input.kind == GuestInput::Kind::open) {
-            came.input.broker = number();
+            const std::uint64_t target = number();
+            came.input.broker = target % listener_step;
+            came.input.listener = target / listener_step;
+            if (came.input.listener > core::more_outside_listeners.size()) is_good_ = false;
             came.input.program = std::string(core::as_text(bytes()));
         } else if (came.input.kind == GuestInput::Kind::frame) {
             const core::BytesView frame = bytes();
@@ -128,7 +135,7 @@ core::Bytes encode_from(const std::vector<StampedGuestInput>& inputs, std::size_
         put(out, static_cast<std::uint64_t>(is_clock ? GuestInput::Kind::act : input.kind));
         put(out, static_cast<std::uint64_t>(input.link.value));
         if (input.kind == GuestInput::Kind::open) {
-            put(out, static_cast<std::uint64_t>(input.broker));
+            put(out, input.broker + (input.listener * listener_step));
             put(out, core::as_bytes(input.program));
         } else if (input.kind == GuestInput::Kind::frame) {
             put(out, input.frame.view());
@@ -144,6 +151,9 @@ core::Bytes encode_from(const std::vector<StampedGuestInput>& inputs, std::size_
 void describe_guests(const Outside& outside, const scenario::Scenario& whole, TraceHeader& header) {
     for (const core::Endpoint& broker : outside.advertised)
         header.more.emplace_back(advertised_key, fmt::format("{}:{}", broker.host, broker.port));
+    for (const core::Endpoint& broker : outside.more_advertised)
+        header.more.emplace_back(more_advertised_key,
+                                 fmt::format("{}:{}", broker.host, broker.port));
     header.more.emplace_back(time_zero_key, std::to_string(whole.came.time_zero.value));
     if (outside.history_max)
         header.more.emplace_back(history_key, std::to_string(*outside.history_max));
@@ -176,8 +186,8 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
 }
 
 void forget_guests(TraceHeader& header) {
-    constexpr std::array keys{advertised_key,  time_zero_key, client_key, topic_key,
-                              shared_name_key, nobody_key,    history_key};
+    constexpr std::array keys{advertised_key,  time_zero_key, client_key,  topic_key,
+                              shared_name_key, nobody_key,    history_key, more_advertised_key};
     std::erase_if(header.more, [&](const auto& entry) {
         return std::ranges::find(keys, entry.first) != keys.end();
     });
@@ -187,12 +197,16 @@ std::expected<std::shared_ptr<Outside>, std::string> outside_of(const LoadedTrac
     auto outside = std::make_shared<Outside>();
     for (const auto& [key, value] : trace.header.more) {
         if (key == history_key) outside->history_max = scenario::parse_integer(value).value_or(0);
-        if (key != advertised_key) continue;
+        if (key != advertised_key && key != more_advertised_key) continue;
         const auto endpoint = endpoint_from(value);
         if (!endpoint) return std::unexpected(fmt::format("{} is not a valid address", value));
-        outside->advertised.push_back(*endpoint);
+        (key == advertised_key ? outside->advertised : outside->more_advertised)
+            .push_back(*endpoint);
     }
     if (outside->advertised.empty()) return nullptr;
+    if (outside->more_advertised.size() >
+        outside->advertised.size() * core::more_outside_listeners.size())
+        return std::unexpected("the recording has too many listeners");
     InputReader reader(trace.inputs);
     while (!reader.is_at_end()) {
         auto came = reader.next();

@@ -128,10 +128,11 @@ void Guests::open(const GuestInput& input) {
     if (!world_.has_process(who.node)) world_.start(who.node);
     links_[input.link] = &who;
     who.links.insert(input.link);
-    world_.call(who.node,
-                [link = input.link,
-                 broker = core::Endpoint{scenario_.cluster.brokers[input.broker].id, outside_port}](
-                    core::Handler& handler) { as<Guest>(handler).open(link, broker); });
+    const core::Endpoint broker{scenario_.cluster.brokers[input.broker].id,
+                                outside_port + static_cast<std::int32_t>(input.listener)};
+    world_.call(who.node, [link = input.link, broker](core::Handler& handler) {
+        as<Guest>(handler).open(link, broker);
+    });
 }
 
 void Guests::close(GuestLink link) {

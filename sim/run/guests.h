@@ -41,6 +41,7 @@ struct GuestInput {
     std::string text;         ///< of an act: a fault as a scenario file writes it
     std::shared_ptr<const scenario::Fault> fault;  ///< and what it means
     core::Duration gain = {};
+    std::size_t listener = 0;  ///< of `broker`, in the order of `Outside`
 };
 struct StampedGuestInput {
     scenario::AtInstant at;
@@ -56,9 +57,16 @@ struct Outside {
     /// After so many records, the server only counts them; see record_counts.h.
     std::optional<std::int64_t> history_max = std::nullopt;
     bool has_earlier_data = false;  ///< on its disks, so it can only count from the start
+    /// That data is known to have every record that was acknowledged before.
+    bool is_earlier_data_whole = false;
+    bool ignores_file_name_case = false;
+    /// Like `advertised`, for the second listener, then for the third, and so on.
+    std::vector<core::Endpoint> more_advertised = {};
+    std::function<void(const std::string&)> authorizer_log = {};
 };
 
-/// On which port of its node a broker listens for programs from outside.
+/// On which port of its node a broker listens for programs from outside. Further listeners have
+/// the following ports.
 inline constexpr std::int32_t outside_port = 9094;
 
 /// The client.id of the requests that a server makes itself, such as those of `write`.

@@ -104,6 +104,8 @@ Run::Run(scenario::Scenario scenario, RunOptions options)
     edits_ = std::make_unique<Edits>(world_, outer_acts());
     if (const auto& outside = scenario_.came.outside; outside && outside->history_max) {
         if (options_.carrier != nullptr) counts_ = std::make_unique<RecordCounts>(world_.names());
+        if (counts_ && outside->has_earlier_data)
+            counts_->continue_earlier_data(outside->is_earlier_data_whole);
         limit_history();
     }
     begin_boot();

@@ -4,7 +4,7 @@ brokerscope_library(sim/scenario
             event_fields.cpp expression.cpp fault_models.cpp fault_shapes.cpp fault_spec.cpp
             form_check.cpp forms.cpp includes.cpp key_hash.cpp lesson_shapes.cpp
             librdkafka_settings.cpp limits.cpp load.cpp mend.cpp metric_names.cpp names.cpp
-            pasted_settings.cpp pipelines.cpp profiles.cpp read_clients.cpp read_cluster.cpp
+            pasted_settings.cpp pipelines.cpp port_settings.cpp profiles.cpp read_clients.cpp read_cluster.cpp
             read_consumers.cpp read_cluster_changes.cpp
             read_controllers.cpp read_events.cpp read_expect.cpp read_faults.cpp
             read_share_groups.cpp read_transactions.cpp

@@ -179,6 +179,9 @@ private:
         using Kind = SettingClass::Kind;
         for (const files::Placeholder& one : file_.placeholders) {
             const Kind kind = classify_setting(role, widest_profile, one.setting, "${}").kind;
+            if (kind == Kind::no_bearing && role == ConfigRole::broker && !one.filled &&
+                !is_overridden(one.setting))
+                includes_.unfilled.push_back({place_of(one.origin), one.setting});
             if (kind != Kind::modeled && kind != Kind::not_modeled) continue;
             if (one.filled)
                 includes_.remarks.push_back(

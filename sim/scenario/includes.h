@@ -29,6 +29,8 @@ public:
     std::vector<Diagnostic> remarks;
     /// Keys of the files that did not become settings.
     std::vector<IgnoredSetting> ignored;
+    /// Broker settings without bearing on delivery whose placeholder has no value.
+    std::vector<IgnoredSetting> unfilled;
 
 private:
     class Reader;

@@ -10,6 +10,7 @@
 #include "sim/scenario/mend.h"
 #include "sim/scenario/pasted_settings.h"
 #include "sim/scenario/pipelines.h"
+#include "sim/scenario/port_settings.h"
 #include "sim/scenario/profiles.h"
 #include "sim/scenario/readers.h"
 #include "sim/scenario/secrets.h"
@@ -160,6 +161,16 @@ std::size_t count_nodes(const Node& node) {
     return count;
 }
 
+const Shape& shape_of_faults() { return *scenario_shape.key("faults")->shape; }
+
+/// `keep_modeled_settings` for the faults of a cluster with real ports.
+void keep_served_settings(Node& faults, Diagnostics& diagnostics) {
+    for (const IgnoredSetting& one : keep_modeled_settings(faults, shape_of_faults(), diagnostics))
+        if (one.role == core::ConfigRole::broker && is_port_setting(one.name))
+            diagnostics.add(
+                one.place, one.name + " cannot change while the cluster runs; set it at the start");
+}
+
 class Loader {
 public:
     /// With `kept`, it also stores the document and the variants there.
@@ -171,6 +182,11 @@ public:
         ASSERT(kept == nullptr || (options.variant.empty() && options.sets.empty()),
                "the kept variants would lack the settings of the one that was asked for");
     }
+
+    /// A server reads the port settings itself, so they are not noted as ignored.
+    void omit_port_settings_from_note() { is_served_ = true; }
+    /// Stores them in `served`. No secret is hidden then, so the diagnostics must not be shown.
+    void collect_port_settings(ServedScenario& served) { served_ = &served; }
 
     std::expected<Scenario, Diagnostics> load(std::string_view text) {
         std::optional<Scenario> wanted;
@@ -196,7 +212,7 @@ public:
             if (kept_ != nullptr) kept_->written = *document;
             parse_sets();
             if (!options_.is_from_trace || around) expand_includes(*document, includes);
-            hide_secrets(*document);
+            if (served_ == nullptr) hide_secrets(*document);
             mend(*document, diagnostics_);
             Node modeled = *document;
             keep_modeled_settings(modeled, scenario_shape, diagnostics_);
@@ -222,9 +238,14 @@ private:
     void parse_sets() {
         for (std::size_t i = 0; i < options_.sets.size(); ++i) {
             const auto source = static_cast<std::int32_t>(i) + 1;
-            auto set = parse_setting(set_without_secret(options_.sets[i]), source, diagnostics_);
+            const std::string& text = options_.sets[i];
+            auto set = parse_setting(served_ == nullptr ? set_without_secret(text) : text, source,
+                                     diagnostics_);
+            if (!set && served_ != nullptr)
+                served_->unreadable_sets.push_back(text.substr(0, text.find('=')));
             if (!set) continue;
-            if (const auto path = split_path(set->path)) hide_secrets(set->value, *path);
+            if (const auto path = split_path(set->path); path && served_ == nullptr)
+                hide_secrets(set->value, *path);
             sets_.push_back(std::move(*set));
         }
     }
@@ -241,6 +262,7 @@ private:
         for (const Diagnostic& remark : includes.remarks)
             diagnostics_.remark(remark.place, remark.message);
         ignored_in_files_ = std::move(includes.ignored);
+        unfilled_in_files_ = std::move(includes.unfilled);
     }
 
     /// The story and each variant; returns the one that was asked for.
@@ -354,8 +376,20 @@ private:
         if (variant != nullptr) change(document, *variant);
         if (is_wanted)
             for (const Setting& set : sets_) put(document, set.path, set.place, set.value);
+        if (is_wanted && served_ != nullptr)
+            read_port_settings(document, unfilled_in_files_, {sources_, options_.sets.size() + 1},
+                               *served_);
+        if (const Node* faults = document.find("faults");
+            faults != nullptr && is_wanted && is_served_) {
+            Node copy = *faults;
+            keep_served_settings(copy, diagnostics_);
+        }
         std::vector<IgnoredSetting> ignored =
             keep_modeled_settings(document, scenario_shape, diagnostics_);
+        if (is_served_)
+            std::erase_if(ignored, [](const IgnoredSetting& one) {
+                return one.role == core::ConfigRole::broker && is_port_setting(one.name);
+            });
         ignored.insert(ignored.end(), ignored_in_files_.begin(), ignored_in_files_.end());
         if (is_wanted && !std::exchange(has_noted_, true))
             note_ignored_settings(ignored, diagnostics_);
@@ -386,19 +420,20 @@ private:
     std::vector<std::string> sources_;
     Diagnostics diagnostics_;
     std::vector<IgnoredSetting> ignored_in_files_;
+    std::vector<IgnoredSetting> unfilled_in_files_;
+    bool is_served_ = false;
+    ServedScenario* served_ = nullptr;
     bool has_noted_ = false;  ///< the ignored settings
     std::vector<Setting> sets_;
     std::vector<std::string> names_;  ///< of the story and its variants
     std::vector<Diagnostic> doubts_;  ///< names that a path of the present form has made up
 };
 
-const Shape& shape_of_faults() { return *scenario_shape.key("faults")->shape; }
-
 /// A list of faults that has the one in `entry`.
 std::optional<Node> parse_fault(std::string_view entry, Diagnostics& diagnostics) {
     auto list = parse_document(fmt::format("[{}]", entry), 0, diagnostics, true);
     if (!list) return std::nullopt;
-    keep_modeled_settings(*list, shape_of_faults(), diagnostics);
+    keep_served_settings(*list, diagnostics);
     validate(*list, shape_of_faults(), diagnostics);
     if (list->items.size() != 1) diagnostics.add(list->place, "expected exactly one fault");
     return diagnostics.empty() ? list : std::nullopt;
@@ -431,6 +466,23 @@ std::vector<std::string> topics_made_by(std::string_view entry) {
 std::expected<Scenario, Diagnostics> load(std::string_view text, std::string_view file,
                                           const LoadOptions& options) {
     return Loader(file, options).load(text);
+}
+
+std::expected<ServedScenario, Diagnostics> load_to_serve(std::string_view text,
+                                                         std::string_view file,
+                                                         const LoadOptions& options) {
+    Loader loader(file, options);
+    loader.omit_port_settings_from_note();
+    auto loaded = loader.load(text);
+    if (!loaded) return std::unexpected(std::move(loaded.error()));
+    ServedScenario served{.scenario = *std::move(loaded)};
+    Loader with_secrets(file, options);
+    with_secrets.collect_port_settings(served);
+    (void)with_secrets.load(text);
+    if (served.unreadable_sets.empty()) return served;
+    Diagnostics unreadable({"--set " + served.unreadable_sets.front()});
+    unreadable.add({1, 1, 0}, "the value is not valid YAML; put it in double quotes");
+    return std::unexpected(std::move(unreadable));
 }
 
 std::expected<LoadedVariants, Diagnostics> load_variants(std::string_view text,

@@ -75,7 +75,7 @@ private:
             (found.name == "bootstrap.servers" && (is_nested || names_own_broker(value))))
             return std::move(found.name);
         if (found.kind == Kind::no_bearing)
-            ignored.push_back({entry.place, entry.key});
+            ignored.push_back({entry.place, entry.key, role});
         else
             diagnostics_.add(entry.place, std::move(found.message));
         return {};

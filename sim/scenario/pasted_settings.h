@@ -1,9 +1,11 @@
 #pragma once
 // Reduces the settings in a document to those that the simulation models, under their Java names.
 
+#include "core/config/config_table.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/shape.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,6 +14,7 @@ namespace brokerscope::sim::scenario {
 struct IgnoredSetting {
     Place place;
     std::string name;
+    std::optional<core::ConfigRole> role = std::nullopt;
 };
 
 /// Translates librdkafka's names and values, and removes every setting that is not modeled. Returns

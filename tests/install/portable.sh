@@ -68,9 +68,15 @@ for mode in -P "-C -e"; do
         unshare --root bundle/rootfs --wd /data --setuid 65532 --setgid 65532 /usr/bin/brokerscope serve --data kafka
 done
 grep -x 订单 read.txt
+grep -q '"io.containerd.image.name": "docker.io/library/brokerscope:' image/index.json
+grep -q BROKERSCOPE_READY_FILE bundle/config.json
+grep -rq Healthcheck image/blobs
 
 npm install --silent --no-audit --prefix . "$packages"/*"$1".npm.tgz
 node_modules/.bin/brokerscope run dup-lost-response -q
 cp "$checkout/tests/fixtures/node_test.mjs" .
+node node_test.mjs
+npm install --silent --no-audit --prefix . "$packages/$("$program" --version | tr ' ' -).npm.tgz"
+node_modules/.bin/brokerscope run dup-lost-response -q
 node node_test.mjs
 bash "$checkout/tests/fixtures/installed.sh" "$checkout" "$packages"/*{"$machine".whl,.jar,.pom}

@@ -11,9 +11,11 @@ function(serve_test name labels part selection)
         LABELS "${labels}" TIMEOUT 1200 FIXTURES_REQUIRED clients
         ENVIRONMENT BROKERSCOPE_EXECUTABLE=$<TARGET_FILE:brokerscope>)
 endfunction()
-foreach(part audit data long_runs security)
+foreach(part audit data listeners long_runs security)
     serve_test(${part} "compat;waits" ${part} "not franz")
 endforeach()
+serve_test(damage "compat;waits" damage "not every_damage")
+serve_test(damage.all sweep damage every_damage)
 # franz-go needs a newer Go than Debian's.
 serve_test(security.go sweep security franz)
 serve_test(memory sweep memory test)

@@ -16,6 +16,27 @@ EXECUTABLE = os.environ["BROKERSCOPE_EXECUTABLE"]
 sys.path[:0] = map(str, ROOT.glob("build/tools/clients/python/lib/*/site-packages"))
 
 
+def contents(folder):
+    return {file: file.is_file() and file.read_bytes() for file in Path(folder).rglob("*")}
+
+
+def send(config, seconds=20):
+    """Returns the error, if there is one."""
+    from confluent_kafka import Producer
+
+    errors = []
+    producer = Producer(config | {"log_level": 0, "message.timeout.ms": seconds * 1000})
+    producer.produce("orders", "hello", on_delivery=lambda error, _: errors.append(error))
+    producer.flush()
+    return errors[0] and errors[0].code()
+
+
+class RefusedError(Exception):
+    def __init__(self, code, output):
+        super().__init__(f"exit code {code}: {output}")
+        self.code = code
+
+
 class Server:
     def __init__(self, options, **more):
         ready = Path("ready")
@@ -26,7 +47,9 @@ class Server:
                 [EXECUTABLE, *words], stdin=subprocess.PIPE, stdout=output, stderr=output, **more
             )
         while not ready.exists():
-            assert self.process.poll() is None, self.output()
+            if self.process.poll() is not None:
+                self.process.stdin.close()
+                raise RefusedError(self.process.returncode, self.output())
             time.sleep(0.005)
         self.about = json.loads(ready.read_text())
         self.address = self.about["bootstrap.servers"]
@@ -104,7 +127,12 @@ def run(tmp_path):
 
     def finish(*words, code=0):
         done = subprocess.run(
-            [EXECUTABLE, *words], cwd=tmp_path, capture_output=True, text=True, check=False
+            [EXECUTABLE, *words],
+            cwd=tmp_path,
+            capture_output=True,
+            text=True,
+            check=False,
+            timeout=600,
         )
         assert done.returncode == code, done.stdout + done.stderr
         return done.stdout + done.stderr

@@ -2,11 +2,14 @@
 
 import random
 import resource
+import shutil
+import subprocess
 import time
 from pathlib import Path
 
 import pytest
-from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka import Consumer, Producer, TopicPartition, admin
+from conftest import ROOT, contents
 
 DATA = ("--data", "data")
 COMMITTED = {"isolation.level": "read_committed"}
@@ -35,7 +38,7 @@ def test_topics_offsets_and_transactions_survive(serve, stop, cluster):
     getattr(server, stop)()
     assert list(Path("data/broker-1").glob("**/orders-0/00000000000000000000.log"))
 
-    server = serve(*options)
+    server = serve(*DATA)
     assert server.values("orders") == ["plain", "commit", "abort", "open"]
     assert [one["offset"] for one in server.ask(offsets="billing")["offsets"]] == [1]
     server.ask(write="orders", records=["later"])
@@ -115,20 +118,109 @@ def test_a_folder_that_does_not_fit_is_left_alone(serve, run):
     def refusal(*options):
         return run("serve", "--for", "1ms", *DATA, *options, code=2)
 
-    def contents():
-        return {file: file.read_bytes() for file in Path("data").glob("*/**/*") if file.is_file()}
-
     server = serve(*DATA)
     assert "another server is using it" in refusal()
     server.end()
-    before = contents()
+    run("dump", "data")
+    before = contents("data/broker-1")
     assert "a different cluster, with brokers" in refusal("--set", "cluster.brokers=2")
     assert "replays from empty disks" in refusal("--record", "run.trace")
     description = Path("data/brokerscope.json")
-    for text, message in (('{"brokerscope.data": 2}', "has format 2"), ("{", "damaged")):
+    for text, message in (('{"brokerscope.data": 3}', "has format 3"), ("{", "damaged")):
         description.write_text(text)
         assert message in refusal()
     description.unlink()
     assert "not a Brokerscope data folder" in refusal()
     assert not description.exists()
-    assert contents() == before
+    assert contents("data/broker-1") == before
+
+
+def test_the_broker_settings_stay_until_they_are_changed(serve):
+    def partitions(*options):
+        server = serve(*DATA, *options)
+        topic = str(time.time_ns())
+        server.ask(write=topic, records=["a"])
+        server.end()
+        return len(list(Path("data/broker-1").glob(f"{topic}-*")))
+
+    assert partitions("--set", "cluster.brokers=1", "--override", "num.partitions=3") == 3
+    assert partitions() == 3
+    assert partitions("--override", "num.partitions=2") == 2
+    assert partitions("--set", 'cluster.config."num.partitions"=null') == 1
+
+
+def test_a_later_version_upgrades_the_folder(serve, run):
+    server = serve(*DATA, "--set", 'cluster.version="3.9"')
+    server.ask(write="orders", records=["old"])
+    server.kill()
+    server = serve(*DATA, "--set", 'cluster.version="4.2"')
+    assert "upgrading from Kafka 3.9 to 4.2" in server.output()
+    server.end()
+    server = serve(*DATA)
+    listed = subprocess.run(
+        ["kcat", "-Lb", server.address, "-dfeature"], capture_output=True, text=True, check=True
+    )
+    assert ("(78)" in listed.stderr, server.values("orders")) == (True, ["old"])  # ShareFetch
+    server.end()
+    metadata = next(Path("data/controller-1").glob("*/*.log")).read_bytes()
+    assert metadata.count(b"eligible.leader.replicas.version\0\1") == 1  # on since 4.1
+    assert "cannot go back to 4.1" in run("serve", *DATA, "--set", 'cluster.version="4.1"', code=2)
+
+
+@pytest.mark.parametrize("sample", ["stopped", "killed"])
+def test_a_folder_of_format_1_needs_its_security_options_once(serve, run, sample):
+    shutil.copytree(ROOT / "tests/compat/4fb680f/served" / sample, "data")
+    before = contents("data")
+    assert "served with acls and sasl" in run("serve", *DATA, code=2)
+    assert contents("data") == before
+    first = serve(*DATA, "--user", "admin:sample-admin", "--acls", "--super-user", "admin")
+    orders = first.values("orders")
+    first.end()
+    second = serve(*DATA)
+    assert second.values("orders") == orders != []
+    assert "security.protocol=SASL_PLAINTEXT" in second.output()
+
+
+def test_a_share_group_has_its_offsets_before_a_member_returns(serve):
+    shutil.copytree(ROOT / "tests/compat/4fb680f/served/stopped", "data")
+    server = serve(*DATA, "--drop-security", "acls,sasl")
+    assert server.ask(offsets="workers")["offsets"] != []
+
+
+def test_the_longest_topic_name_can_be_deleted(serve):
+    topic = "t" * 249
+    server = serve(*DATA)
+    server.ask(write=topic, records=["a"])
+    server.ask(do={"delete-topic": topic})
+    server.ask(wait={"log.deleted": {}}, nth=3, since="start")
+    server.ask(write=topic, records=["b"])
+    assert server.end()["verdict"] == "as-expected"
+    assert serve(*DATA).values(topic) == ["b"]
+
+
+def test_a_disk_that_ignores_case_gets_no_colliding_topic(serve):
+    serve(*DATA).end()
+    Path("data/BROKERSCOPE.JSON").symlink_to("brokerscope.json")  # what the server looks for
+    client = admin.AdminClient(serve(*DATA).config)
+
+    def rejected(*names):
+        done = client.create_topics([admin.NewTopic(name) for name in names])
+        return [name for name in names if "ignores case" in str(done[name].exception(20))]
+
+    assert rejected("Orders", "orders", "invoices") == ["orders"]
+    assert rejected("INVOICES", "jobs") == ["INVOICES"]
+
+
+def test_a_duplicate_across_a_kill_is_no_pass(serve):
+    options = (*DATA, "--set", "cluster.brokers=1", "--set", "expect.dup-log=0")
+    server = serve(*options)
+    server.ask(write="orders", records=["first"])
+    server.ask(do="lose", when={"message.sent": {"api": "Produce", "kind": "response"}})
+    producer = Producer(server.config | {"retry.backoff.ms": 1000})
+    producer.produce("orders", "once")
+    server.ask(wait={"message.lost": {}}, since="start")
+    server.kill()
+    server = serve(*options, "--port", server.address.split(":")[1])
+    assert producer.flush(30) == 0
+    assert server.values("orders") == ["first", "once", "once"]
+    assert (server.end()["verdict"], server.process.returncode) == ("inconclusive", 1)

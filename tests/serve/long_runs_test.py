@@ -103,6 +103,30 @@ def test_records_are_accepted_after_a_suspend(serve, run):
     assert "batch.acknowledged" in run("trace", "journal")
 
 
+def test_no_session_expires_if_the_steady_clock_counts_a_suspend(serve, take):
+    """It does on macOS and Windows."""
+    clock = Path("clock")
+    clock.write_text("-8h")
+    faked = {
+        "LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))),
+        "FAKETIME_TIMESTAMP_FILE": "clock",
+        "FAKETIME_NO_CACHE": "1",
+    }
+    server = serve("--override", "group.initial.rebalance.delay.ms=0", env=os.environ | faked)
+    server.ask(write="orders", records=["before"])
+    consumer = Consumer(server.config | {"group.id": "billing", "auto.offset.reset": "earliest"})
+    consumer.subscribe(["orders"])
+    assert take(consumer, 1) == [b"before"]
+    Path("later").write_text("+0")
+    Path("later").replace(clock)
+    send(server, 1)
+    assert len(take(consumer, 1)) == 1
+    with pytest.raises(AssertionError):
+        server.ask(wait={"member.left": {}}, since="start", within="1s")
+    consumer.close()
+    assert "behind real time" not in server.output()
+
+
 def test_a_wait_looks_back_ten_thousand_events(serve):
     server = serve()
     singly = {"batch.num.messages": 1}

@@ -66,3 +66,19 @@ def test_a_backlog_of_five_gigabytes(serve):
         shutil.rmtree("data")
     print(peaks)
     assert max(peaks) < 300
+
+
+@pytest.mark.parametrize("brokers", [1, 3])
+def test_the_start_on_a_gigabyte(serve, brokers):
+    """A benchmark: it prints the time, and checks only that the folder is intact."""
+    try:
+        server = serve("--data", "data", "--set", f"cluster.brokers={brokers}")
+        send(server, 1_000_000 // brokers, size=1000)
+        for stop in ("kill", "end", "end", "end"):
+            getattr(server, stop)()
+            began = time.monotonic()
+            server = serve("--data", "data")
+            print(f"after {stop}: ready in {time.monotonic() - began:.2f} s")
+            assert "brokerscope:" not in server.output()
+    finally:
+        shutil.rmtree("data")

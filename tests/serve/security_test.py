@@ -1,9 +1,12 @@
 """Real clients log in with the settings that `serve` prints, and no others get through."""
 
+import base64
+import contextlib
 import hashlib
 import hmac
 import json
 import os
+import resource
 import socket
 import struct
 import subprocess
@@ -13,7 +16,8 @@ from pathlib import Path
 
 import kafka
 import pytest
-from confluent_kafka import Consumer, KafkaError, Producer, admin
+from confluent_kafka import Consumer, KafkaError, admin
+from conftest import contents, send
 
 HERE = Path(__file__).resolve().parent
 TOOLS = HERE.parents[1] / "build/tools"
@@ -29,15 +33,6 @@ def printed(server, library="librdkafka"):
     common, *parts = server.output().replace("PASSWORD", PASSWORD).split("# ")
     lines = (common + "".join(part for part in parts if part.startswith(library))).splitlines()
     return dict(line.split("=", 1) for line in lines if "=" in line.split()[0])
-
-
-def send(config, seconds=20):
-    """Returns the error, if there is one."""
-    errors = []
-    producer = Producer(config | {"log_level": 0, "message.timeout.ms": seconds * 1000})
-    producer.produce("orders", "hello", on_delivery=lambda error, _: errors.append(error))
-    producer.flush()
-    return errors[0] and errors[0].code()
 
 
 def librdkafka(configs):
@@ -225,3 +220,128 @@ def test_bad_options_are_named_without_their_secrets(run, tmp_path):
     (tmp_path / "tls/ca.key").replace(tmp_path / "tls/server.key")
     assert "key of server.pem" in refusal(*TLS)
     assert "needs ca.key" in refusal(*CERTIFICATE)
+
+
+SECURED = (*TLS, "--client-cert", "alice", *USER, *ACLS)
+
+
+def test_a_folder_keeps_its_security(serve):
+    server = serve("--data", "data", *SECURED)
+    server.ask(write="orders", records=["secret"])
+    server.end()
+    Path("plain.yaml").write_text("{scenario: s, title: S, cluster: {}, clients: {}, expect: {}}")
+    for options in ((), ("plain.yaml",)):
+        server = serve(*options, "--data", "data")
+        login = printed(server) | {"sasl.username": "alice"}
+        assert (login["security.protocol"], send(login)) == ("SASL_SSL", None)
+        bob = add_bob(admin.AdminClient(login))
+        assert send(login | bob) == KafkaError.TOPIC_AUTHORIZATION_FAILED
+        assert send(server.config, 1)
+        assert send({key: value for key, value in login.items() if "client-" not in value}, 1)
+        server.end()
+    serve("--data", "data", "--drop-security", "tls,sasl,acls").end()
+    assert send(serve("--data", "data").config) is None
+
+
+@pytest.mark.parametrize(
+    ("setting", "name"),
+    [
+        ("authorizer.class.name=", "acls"),
+        ("allow.everyone.if.no.acl.found=true", "deny-by-default"),
+        ("ssl.client.auth=requested", "client-cert"),
+        ("listeners=SSL://localhost:0", "sasl"),
+        ("listeners=SASL_SSL://localhost:0,SASL_PLAINTEXT://localhost:0", "client-cert,tls"),
+    ],
+)
+def test_weaker_security_must_be_named(serve, run, setting, name):
+    serve("--data", "data", *TLS, "--client-cert", "alice", *USER, "--acls").end()
+    before = contents("data")
+    weaker = ("serve", "--for", "1ms", "--data", "data", "--override", setting)
+    assert f"add --drop-security {name}." in run(*weaker, code=2)
+    assert contents("data") == before
+    run(*weaker, *TLS, "--drop-security", name)
+
+
+def test_a_denial_and_a_wrong_super_user_are_printed(serve):
+    server = serve(*CERTIFICATE, "--acls", "--super-user", "alice")
+    assert "the principal of --client-cert alice is User:CN=alice" in server.output()
+    assert send(printed(server)) == KafkaError.TOPIC_AUTHORIZATION_FAILED
+    time.sleep(0.2)
+    assert "denied Describe on Topic:orders to User:CN=alice from 127.0.0.1" in server.output()
+
+
+def test_only_what_a_client_is_denied_is_printed(serve):
+    server = serve(*USER, *ACLS)
+    for topic in ("orders", "hidden"):
+        server.ask(write=topic, records=["a"])
+    client = admin.AdminClient(printed(server))
+    bob = printed(server) | add_bob(client)
+    acl = admin.AclBinding("topic", "orders", "literal", "User:bob", "*", "write", "allow")
+    client.create_acls([acl])[acl].result(20)
+    time.sleep(0.1)
+    assert send(bob | {"enable.idempotence": True}) is None
+    assert list(admin.AdminClient(bob).list_topics(timeout=20).topics) == ["orders"]
+    words = [f"-X{name}={value}" for name, value in bob.items()]
+    subprocess.run(["kcat", "-Cet", "orders", *words], timeout=60, check=False)
+    time.sleep(0.2)
+    denials = [line for line in server.output().splitlines() if "denied" in line]
+    assert denials == ["denied Read on Topic:orders to User:bob from 127.0.0.1"]
+
+
+def test_a_salt_is_text(serve):
+    with connect(serve(*USER)) as connection:
+        request(connection, 17, 1, b"\0\rSCRAM-SHA-512")
+        token = b"n,,n=alice,r=nonce"
+        challenge = request(connection, 36, 0, struct.pack(">i", len(token)) + token)
+    salt = base64.b64decode(challenge.rpartition(b",s=")[2].partition(b",")[0])
+    assert salt.decode("ascii").isprintable()
+
+
+def test_a_new_authority_gets_new_client_files(serve):
+    serve(*CERTIFICATE).end()
+    old = Path("tls/truststore.p12").read_bytes()
+    for name in ("ca.pem", "ca.key", "server.pem", "server.key"):
+        Path("tls", name).unlink()
+    assert send(printed(serve(*CERTIFICATE))) is None
+    assert Path("tls/truststore.p12.old").read_bytes() == old
+    assert Path("tls/truststore.p12").read_bytes() != old
+
+
+def test_clients_that_have_not_logged_in_share_little_memory(serve):
+    server = serve(*USER, "--history", "all")
+    before = server.peak_megabytes()
+    with contextlib.ExitStack() as stack:
+        for _ in range(900):
+            stack.enter_context(connect(server)).sendall(
+                struct.pack(">i", 1 << 19) + bytes(500_000)
+            )
+        with connect(server) as connection:
+            for number in range(5000):
+                name = str(number).encode().ljust(30_000)
+                frame = struct.pack(">hhih", 18, 0, 1, len(name)) + name
+                connection.sendall(struct.pack(">i", len(frame)) + frame)
+                assert connection.recv(1 << 16)
+        assert send(printed(server)) is None
+    assert server.peak_megabytes() - before < 250
+    assert "it has waited the longest" in server.output()
+
+
+def test_an_open_port_survives_huge_requests(serve):
+    server = serve()
+    status = Path(f"/proc/{server.process.pid}/status").read_text()
+    limit = int(status.split("VmSize:")[1].split()[0]) * 1024 + (512 << 20)
+    resource.prlimit(server.process.pid, resource.RLIMIT_AS, (limit, limit))
+    with contextlib.ExitStack() as stack:
+        for _ in range(400):
+            stack.enter_context(connect(server)).sendall(struct.pack(">i", 10**8) + bytes(60_000))
+        with connect(server) as connection, contextlib.suppress(ConnectionError):
+            assert request(connection, 3, 1, struct.pack(">i", 10**7) + bytes(2 * 10**7)) == b""
+        assert send(server.config) is None
+
+
+def test_the_export_of_a_private_recording_is_private(serve, run):
+    server = serve("--record", "run.trace")
+    server.ask(write="orders", records=["secret"])
+    server.end()
+    run("export", "run.trace", "--to", "pcap", "--out", "run.pcap")
+    assert Path("run.pcap").stat().st_mode & 0o077 == 0

@@ -191,7 +191,7 @@ const std::vector<Ban>& bans() {
 bool may_see_the_real_world(const std::string& room) {
     return room == "sim/platform" || room == "sim/live/serve" || room == "sim/app/cli" ||
            room == "sim/experiment/sweep" || room == "sim/live/crash_test" ||
-           room == "sim/live/snapshot" || room.starts_with("gui");
+           room == "sim/live/snapshot" || room == "sim/live/data" || room.starts_with("gui");
 }
 
 /// A picture decides nothing and prints tenths of a pixel: it may round. Who only listens to a run
@@ -241,7 +241,7 @@ TEST(Tidy, users_files_have_one_reader_and_one_writer) {
     const std::vector<std::string> exempt = {
         "sim/scenario/input/", "sim/live/", "sim/platform/",
 
-        "sim/app/cli/serve_command.cpp",
+        "sim/app/cli/ready_file.cpp",
         "sim/judge/trace/trace_file.cpp"};  // only the first bytes, to recognize a trace
     for (const SourceFile& file : product()) {
         if (std::ranges::any_of(exempt,

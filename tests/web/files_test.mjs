@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
+import { connect } from 'node:net'
 import path from 'node:path'
 import zlib from 'node:zlib'
 import {
@@ -123,6 +124,10 @@ await runTests(site, {
     try {
       const [address] = String(await once(server.stdout, 'data')).split('\n')
       assert.equal((await fetch(new URL('/alone', address))).status, 404)
+      assert.equal((await fetch(address, { headers: { cookie: 'a='.padEnd(20_000, 'b') } })).status, 200)
+      const head = connect(new URL(address).port, '127.0.0.1')
+      head.write('HEAD / HTTP/1.1\r\n\r\n')
+      assert.match((await head.toArray()).join(''), /^HTTP\/1.1 200 [^]*Content-Length: [1-9]\d*\r\n\r\n$/)
       await site.visit(address, desktop, async page => {
         assert.equal(await shownHash(page), hash)
         await shoot(page, 'gui-command')

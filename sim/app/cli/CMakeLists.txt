@@ -7,12 +7,13 @@ brokerscope_library(sim/app/cli
             run_command.cpp security_flags.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp
             sweep_scenarios.cpp trace_commands.cpp trace_source.cpp verdict.cpp
             crash_test_flags.cpp crash_test_spec.cpp program_files.cpp recording_file.cpp recording_spool.cpp
+            ready_file.cpp serve_setup.cpp
     DEPENDS sim/experiment/audit sim/live/crash_test sim/teach/lesson/model sim/teach/lesson/play
             sim/teach/lesson/publish sim/teach/lesson/lint sim/run sim/session/inspect sim/judge/verdict
             sim/tell/report sim/experiment/explain sim/app/bench sim/tell/export sim/tell/scene
             sim/tell/stage sim/session sim/live/serve sim/experiment/sweep sim/experiment/fault_search
             sim/scenario sim/judge/trace core/base sim/live/security sim/live/snapshot sim/scenario/units
-            sim/scenario/config_files sim/platform
+            sim/scenario/config_files sim/platform sim/live/data core/config
     LIBRARIES fmt::fmt)
 add_executable(brokerscope main.cpp)
 target_link_libraries(brokerscope PRIVATE sim_app_cli platform_executable brokerscope_flags)

@@ -114,7 +114,7 @@ std::optional<core::Bytes> read_file(const std::string& path) {
     return std::nullopt;
 }
 
-std::optional<LoadedScenario> load_with_text(const ScenarioChoice& choice) {
+std::optional<LoadedScenario> read_chosen_scenario(const ScenarioChoice& choice) {
     const auto path = choice.name == standard_input
                           ? std::expected<std::string, std::string>(choice.name)
                           : find_scenario(choice.name);
@@ -124,14 +124,21 @@ std::optional<LoadedScenario> load_with_text(const ScenarioChoice& choice) {
     }
     auto text = read_scenario(*path);
     if (!text) return std::nullopt;
-    const std::string shown = *path == standard_input ? "standard input" : *path;
-    auto loaded = scenario::load(*text, shown, {choice.variant, choice.sets, choice.seed});
+    return LoadedScenario{{}, std::move(*text), *path == standard_input ? "standard input" : *path};
+}
+
+std::optional<LoadedScenario> load_with_text(const ScenarioChoice& choice) {
+    auto file = read_chosen_scenario(choice);
+    if (!file) return std::nullopt;
+    auto loaded =
+        scenario::load(file->text, file->path, {choice.variant, choice.sets, choice.seed});
     if (!loaded) {
         for (const std::string& line : loaded.error().lines()) complain(core::printable(line));
         return std::nullopt;
     }
     for (const std::string& remark : loaded->remarks.lines) complain(core::printable(remark));
-    return LoadedScenario{std::move(*loaded), std::move(*text), shown};
+    file->scenario = std::move(*loaded);
+    return file;
 }
 
 std::optional<scenario::Scenario> load(const ScenarioChoice& choice) {

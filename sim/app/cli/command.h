@@ -67,6 +67,8 @@ struct LoadedScenario {
     std::string path;
 };
 std::optional<LoadedScenario> load_with_text(const ScenarioChoice& choice);
+/// Only its text and its path.
+std::optional<LoadedScenario> read_chosen_scenario(const ScenarioChoice& choice);
 
 /// Has this machine the memory for a run of it? Else it complains.
 bool has_room(const LoadedScenario& loaded);
@@ -126,6 +128,7 @@ void add_bench(CLI::App& app, const Common& common, int& exit);
 void add_self_test(CLI::App& app, const Common& common, int& exit);
 void add_manual(CLI::App& app, const Common& common, int& exit);
 void add_control(CLI::App& app, const Common& common, int& exit);
+void add_health(CLI::App& app, const Common& common, int& exit);
 void add_serve(CLI::App& app, const Common& common, int& exit);
 /// `program` has the words after `--`, which the parser must not see.
 void add_crash_test(CLI::App& app, const Common& common, int& exit,

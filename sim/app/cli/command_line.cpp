@@ -118,9 +118,9 @@ int run_command_line(int argc, char** argv) {
 
     int exit = exit_ok;
     for (const auto add :
-         {add_list,  add_show,   add_schema,  add_lesson, add_run,     add_audit,    add_sweep,
-          add_merge, add_shrink, add_explain, add_trace,  add_dump,    add_replay,   add_export,
-          add_disk,  add_bench,  add_manual,  add_serve,  add_control, add_self_test})
+         {add_list,  add_show,   add_schema,  add_lesson, add_run,     add_audit,  add_sweep,
+          add_merge, add_shrink, add_explain, add_trace,  add_dump,    add_replay, add_export,
+          add_disk,  add_bench,  add_manual,  add_serve,  add_control, add_health, add_self_test})
         add(app, common, exit);
     add_crash_test(app, common, exit, take_program(argc, argv));
     add_gui(app, common, exit);

@@ -288,7 +288,7 @@ std::optional<Spec> spec_of(const Common& common, const CrashTestFlags& flags) {
         !read_time(flags, "--start-timeout", flags.start_timeout, spec.start_timeout) ||
         !add_files(flags, spec) || !add_programs(flags, spec) || !add_scenario(common, flags, spec))
         return std::nullopt;
-    auto security = flags.security.open("127.0.0.1");
+    auto security = flags.security.open({"127.0.0.1"});
     if (!security) {
         report_problem(security.error());
         return std::nullopt;

@@ -2,6 +2,8 @@
 
 #include "core/base/printable.h"
 #include "sim/app/cli/command.h"
+#include "sim/live/data/acknowledged_offsets.h"
+#include "sim/live/data/description.h"
 #include "sim/tell/export/dump.h"
 
 #include <fmt/format.h>
@@ -16,6 +18,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// A data folder of `serve` has these next to Kafka's files.
+bool is_servers_own(const fs::path& file) {
+    const std::string name = file.filename().generic_string();
+    return name == data::description_file || name == data::acknowledged_file || name == ".wipes";
+}
+
 /// The files that `paths` name, those of a folder by name. Nothing, and told, if one cannot be had.
 std::optional<std::vector<std::string>> files_under(const std::vector<std::string>& paths) {
     std::vector<std::string> files;
@@ -28,7 +36,8 @@ std::optional<std::vector<std::string>> files_under(const std::vector<std::strin
         std::vector<std::string> inside;
         fs::recursive_directory_iterator entry(path, error);
         for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error))
-            if (entry->is_regular_file(error)) inside.push_back(entry->path().generic_string());
+            if (entry->is_regular_file(error) && !is_servers_own(entry->path()))
+                inside.push_back(entry->path().generic_string());
         if (error || inside.empty()) {
             report_problem(fmt::format(
                 "{}: {}", path,

@@ -17,6 +17,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -37,8 +38,17 @@ struct ExportOptions {
 /// Where it goes: stdout, or a file that is there whole or not at all.
 class Destination {
 public:
-    explicit Destination(const std::string& path) {
-        if (!path.empty()) file_ = std::make_unique<WholeFile>(path);
+    /// A recording has its clients' records, so its export is as private as it is.
+    explicit Destination(const ExportOptions& options) {
+        namespace fs = std::filesystem;
+        std::error_code no_file;
+        const fs::perms source = fs::status(options.choice.name, no_file).permissions();
+        const bool is_private =
+            (source & (fs::perms::group_read | fs::perms::others_read)) == fs::perms::none;
+        if (!options.out.empty())
+            file_ =
+                std::make_unique<WholeFile>(options.out, is_private ? WholeFile::Access::owner_only
+                                                                    : WholeFile::Access::by_umask);
     }
     bool write(core::BytesView bytes) {
         if (file_) return file_->write(bytes);
@@ -58,8 +68,8 @@ private:
     std::unique_ptr<WholeFile> file_;
 };
 
-int write_whole(const std::string& text, const std::string& path) {
-    Destination out(path);
+int write_whole(const std::string& text, const ExportOptions& options) {
+    Destination out(options);
     (void)out.write(core::as_bytes(text));
     return out.finish();
 }
@@ -115,7 +125,7 @@ int export_pcap(const ExportOptions& options) {
     auto what = find_what_to_run(options);
     if (!what) return what.error();
     if (options.decodable) cap_versions(what->scenario);
-    Destination out(options.out);
+    Destination out(options);
     Run run(what->scenario);
     PcapExport capture(run.world().names(), what->scenario.came.time_zero,
                        [&](core::BytesView bytes) { return out.write(bytes); });
@@ -134,7 +144,7 @@ int export_sqlite(const ExportOptions& options) {
     const auto what = find_what_to_run(options);
     if (!what) return what.error();
     constexpr core::Duration interval = core::milliseconds(100);
-    Destination out(options.out);
+    Destination out(options);
     SqliteExport database;
     Run run(what->scenario);
     FigureSeries series(run, [&](const Sample& sample) {
@@ -168,14 +178,14 @@ int export_dot(const ExportOptions& options) {
     const TraceIndex index(reader);
     const auto life = life_of(reader, index, options.record);
     if (!life) return exit_bad_input;
-    return write_whole(sim::export_dot(reader, CausalGraph(index), *life), options.out);
+    return write_whole(sim::export_dot(reader, CausalGraph(index), *life), options);
 }
 
 int export_jsonl(const ExportOptions& options) {
     const auto source = TraceSource::open(options.choice);
     if (!source) return exit_bad_input;
     if (source->is_damaged()) return exit_not_as_expected;
-    Destination out(options.out);
+    Destination out(options);
     TraceReader reader(source->store());
     (void)sim::export_jsonl(reader, [&](core::BytesView bytes) { return out.write(bytes); });
     return out.finish();
@@ -200,7 +210,7 @@ int export_picture(const ExportOptions& options) {
     const bool is_page = options.to == "html";
     if (is_page && !is_trace_file(options.choice.name)) {
         const auto page = html_of(options.choice, options.picture);
-        if (page) return write_whole(*page, options.out);
+        if (page) return write_whole(*page, options);
         return was_interrupted() ? exit_interrupted : exit_bad_input;
     }
     const auto recorded = record(options.choice);
@@ -210,9 +220,9 @@ int export_picture(const ExportOptions& options) {
         report_problem(recording->complaint());
         return exit_bad_input;
     }
-    if (is_page) return write_whole(html_of(*recording, options.picture), options.out);
+    if (is_page) return write_whole(html_of(*recording, options.picture), options);
     const auto text = svg_of(*recording, options.picture);
-    return text ? write_whole(*text, options.out) : int{exit_bad_input};
+    return text ? write_whole(*text, options) : int{exit_bad_input};
 }
 
 int export_run(const Common& common, const ExportOptions& options) {

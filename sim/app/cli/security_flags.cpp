@@ -8,6 +8,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <filesystem>
 #include <sstream>
 
@@ -80,9 +81,15 @@ void SecurityFlags::add_settings(ScenarioChoice& choice) const {
                                   .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
-std::expected<security::Security, std::string> SecurityFlags::open(const std::string& host) const {
+std::expected<void, std::string> SecurityFlags::check() const {
     if (!super_users.empty() && !has_acls) return std::unexpected("--super-user needs --acls");
     if (!clients.empty() && tls.empty()) return std::unexpected("--client-cert needs --tls FOLDER");
+    return {};
+}
+
+std::expected<security::Security, std::string> SecurityFlags::open(
+    const std::vector<std::string>& hosts) const {
+    if (const auto usable = check(); !usable) return std::unexpected(usable.error());
     security::Security security;
     if (!users_file.empty())
         if (const auto read = read_users(users_file, security); !read)
@@ -90,7 +97,7 @@ std::expected<security::Security, std::string> SecurityFlags::open(const std::st
     for (const std::string& user : users)
         if (!add_user(user, security)) return std::unexpected("--user: expected NAME:PASSWORD");
     if (tls.empty()) return security;
-    const auto context = security::open_tls_folder({tls, host, clients});
+    const auto context = security::open_tls_folder({tls, hosts, clients});
     if (!context) return std::unexpected(fmt::format("--tls {}: {}", tls, context.error()));
     std::error_code ignored;
     security.tls = *context;
@@ -98,29 +105,33 @@ std::expected<security::Security, std::string> SecurityFlags::open(const std::st
     return security;
 }
 
-std::string SecurityFlags::client_settings(const security::Security& security) const {
-    if (security.is_plaintext()) return {};
-    std::string both = "security.protocol=" + security.protocol() + "\n";
+std::string SecurityFlags::client_settings(const security::Security& security,
+                                           const security::PortRules& rules) const {
+    if (rules.is_plaintext()) return {};
+    std::string both = "security.protocol=" + rules.protocol() + "\n";
     std::string java = "# Java\n";
     std::string librdkafka = "# librdkafka\n";
     const std::string folder = core::printable(security.tls_folder);
-    if (security.tls) {
+    if (rules.needs_tls) {
         java += fmt::format(
             "ssl.truststore.type=PKCS12\nssl.truststore.location={}/truststore.p12\n", folder);
         librdkafka += fmt::format("ssl.ca.location={}/ca.pem\n", folder);
     }
-    if (!clients.empty()) {
+    if (rules.needs_tls && !clients.empty()) {
         const std::string file = fmt::format("{}/client-{}.pem", folder, clients.front());
         java += fmt::format("ssl.keystore.type=PEM\nssl.keystore.location={}\n", file);
         librdkafka += fmt::format("ssl.certificate.location={0}\nssl.key.location={0}\n", file);
     }
-    if (security.needs_sasl()) {
-        const std::string user = core::printable(security.passwords.begin()->first);
-        both += "sasl.mechanism=SCRAM-SHA-512\n";
+    if (rules.needs_sasl) {
+        const std::string user = security.passwords.empty()
+                                     ? "NAME"
+                                     : core::printable(security.passwords.begin()->first);
+        const std::string mechanism = std::ranges::max(rules.mechanisms);  // the strongest
+        both += "sasl.mechanism=" + mechanism + "\n";
         java += fmt::format(
-            "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required "
+            "sasl.jaas.config=org.apache.kafka.common.security.{}LoginModule required "
             "username=\"{}\" password=\"PASSWORD\";\n",
-            user);
+            mechanism == "PLAIN" ? "plain.Plain" : "scram.Scram", user);
         librdkafka += fmt::format("sasl.username={}\nsasl.password=PASSWORD\n", user);
     }
     return both + java + librdkafka;

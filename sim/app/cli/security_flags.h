@@ -20,10 +20,14 @@ struct SecurityFlags {
     void add_to(CLI::App& command);
     /// ACLs are broker settings, so that a recording has them.
     void add_settings(ScenarioChoice& choice) const;
-    /// `host` is what the brokers advertise. No error quotes a password.
-    std::expected<security::Security, std::string> open(const std::string& host) const;
-    /// Lines for a client's properties; empty for plaintext.
-    std::string client_settings(const security::Security& security) const;
+    /// Finds an option that lacks another one.
+    std::expected<void, std::string> check() const;
+    /// `hosts` are what the brokers advertise. No error quotes a password.
+    std::expected<security::Security, std::string> open(
+        const std::vector<std::string>& hosts) const;
+    /// Lines for the properties of a client of such a port; empty for plaintext.
+    std::string client_settings(const security::Security& security,
+                                const security::PortRules& rules) const;
 };
 
 }  // namespace brokerscope::sim::cli

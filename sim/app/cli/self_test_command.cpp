@@ -1,6 +1,7 @@
 // self-test: whether this build works on this machine.
 #include "core/base/printable.h"
 #include "sim/app/cli/command.h"
+#include "sim/live/serve/broker_port.h"
 #include "sim/live/serve/server.h"
 #include "sim/live/snapshot/snapshot.h"
 #include "sim/platform/crew.h"
@@ -85,6 +86,36 @@ Checked check_sockets() {
     return "a client reached three served brokers on loopback";
 }
 
+/// If it hung instead, clients would see every crash as a network partition.
+Checked check_refusal() {
+    boost::asio::io_context io;
+    Notes notes;
+    BrokerPort port(io, notes, [](const boost::asio::ip::tcp::socket&) {});
+    const std::string loopback = "127.0.0.1";
+    if (const auto error = port.listen(loopback, 0))
+        return std::unexpected("cannot listen: " + error.message());
+    port.set_listening(false);
+    if (const auto error = probe_port(loopback, port.number());
+        error != boost::asio::error::connection_refused)
+        return std::unexpected("a broker that is down does not refuse connections: " +
+                               error.message());
+    port.set_listening(true);
+    if (const auto error = probe_port(loopback, port.number()))
+        return std::unexpected("a restarted broker does not get its port back: " + error.message());
+    return "a broker's port refuses connections while the broker is down";
+}
+
+/// No test can suspend the machine, so it moves the clock as macOS and Windows do meanwhile.
+Checked check_suspend() {
+    RealTime time(1);
+    time.notice_suspend();
+    const auto woken = RealTime::Clock::now() + std::chrono::hours(8);
+    time.notice_suspend(woken);
+    if (time.now(woken) > core::Instant{0} + core::seconds(5))
+        return std::unexpected("sessions would expire during a suspend");
+    return "no simulated time passes during a gap of eight hours";
+}
+
 bool happens_soon(const std::function<bool()>& condition) {
     for (int i = 0; i < 1000; ++i) {
         if (condition()) return true;
@@ -139,6 +170,8 @@ void add_self_test(CLI::App& app, const Common& common, int& exit) {
         add("hashes", check_hashes(common, all->count() > 0));
         add("processes", check_processes());
         add("sockets", check_sockets());
+        add("crashes", check_refusal());
+        add("suspend", check_suspend());
         add("owners",
             platform::can_find_socket_owners()
                 ? Checked("the process of a connection was found")

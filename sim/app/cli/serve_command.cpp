@@ -1,13 +1,15 @@
 // serve: a simulated cluster on loopback ports, for real clients.
 
 #include "core/base/printable.h"
+#include "core/config/broker_config.h"
 #include "sim/app/cli/output_files.h"
+#include "sim/app/cli/ready_file.h"
 #include "sim/app/cli/recording_file.h"
-#include "sim/app/cli/security_flags.h"
+#include "sim/app/cli/serve_setup.h"
 #include "sim/app/cli/verdict.h"
 #include "sim/judge/trace/whole_file.h"
-#include "sim/live/serve/data_folder.h"
 #include "sim/live/serve/server.h"
+#include "sim/live/serve/users.h"
 #include "sim/platform/files.h"
 #include "sim/platform/system.h"
 #include "sim/scenario/forms.h"
@@ -19,10 +21,8 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 
 namespace brokerscope::sim::cli {
@@ -30,10 +30,7 @@ namespace brokerscope::sim::cli {
 namespace {
 
 struct ServeFlags {
-    ScenarioChoice choice;
-    std::string address = "127.0.0.1";
-    std::string advertise;
-    std::uint16_t port = 0;
+    ClusterFlags cluster;
     std::string record;
     double speed = 1;
     std::string last;
@@ -41,43 +38,8 @@ struct ServeFlags {
     std::string control;
     bool controls_by_stdio = false;
     bool ends_with_input = false;
-    std::string data;
     std::string history;
-    SecurityFlags security;
 };
-
-/// Healthy brokers that create topics automatically: what most people test against. The replication
-/// settings suit `brokers`, which `--set` may have changed.
-std::string plain_cluster(std::size_t brokers) {
-    return fmt::format(R"(scenario: cluster
-title: {}
-cluster:
-  brokers: 3
-  config: {{default.replication.factor: {}, min.insync.replicas: {}}}
-  cpu: {{per.request: 0, per.KiB: 0}}
-  network: {{latency: 1us, bandwidth: 100GB/s}}
-clients: {{}}
-expect: {{}}
-)",
-                       brokers == 3 ? "Three healthy brokers" : "A healthy cluster",
-                       std::min<std::size_t>(brokers, 3), brokers < 3 ? 1 : 2);
-}
-
-std::optional<LoadedScenario> scenario_of(const ScenarioChoice& choice) {
-    if (!choice.name.empty()) return load_with_text(choice);
-    const scenario::LoadOptions options{choice.variant, choice.sets, choice.seed};
-    std::string text = plain_cluster(1);
-    auto loaded = scenario::load(text, "the default cluster", options);
-    if (loaded && loaded->cluster.brokers.size() != 1) {
-        text = plain_cluster(loaded->cluster.brokers.size());
-        loaded = scenario::load(text, "the default cluster", options);
-    }
-    if (!loaded) {
-        for (const std::string& line : loaded.error().lines()) complain(line);
-        return std::nullopt;
-    }
-    return LoadedScenario{*std::move(loaded), std::move(text), "cluster"};
-}
 
 /// Clients of such a cluster only time out, as they do with Kafka.
 void warn_of_too_few_brokers(const scenario::Cluster& cluster) {
@@ -98,40 +60,47 @@ std::string json_line(const nlohmann::ordered_json& json) {
     return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
-/// Tells other processes where to connect. It appears atomically and is removed when this ends.
-class ReadyFile {
-public:
-    ReadyFile() = default;
-    ReadyFile(const ReadyFile&) = delete;
-    ReadyFile& operator=(const ReadyFile&) = delete;
-    ~ReadyFile() {
-        // Never a pipe or a link such as /dev/stdout, nor a file that another server has rewritten.
-        std::error_code ignored;
-        if (!std::filesystem::is_regular_file(std::filesystem::symlink_status(path_, ignored)))
-            return;
-        std::string line;
-        std::getline(std::ifstream(path_), line);
-        if (line == line_) std::filesystem::remove(path_, ignored);
+/// A certificate's principal is its whole subject, which is easy to get wrong.
+void warn_of_unknown_super_users(Server& server) {
+    const scenario::Settings& settings = server.run().scenario().cluster.brokers.front().config;
+    core::BrokerConfig config;
+    if (const auto set = settings.find("super.users"); set != settings.end())
+        (void)config.apply(set->first, set->second);
+    const std::vector<ServedListener>& listeners = server.gateway().listeners();
+    const bool has_tls = has_port(listeners, &security::PortRules::needs_tls);
+    const bool has_sasl = has_port(listeners, &security::PortRules::needs_sasl);
+    for (const std::string& principal : config.super_users) {
+        const std::string name = principal.substr(principal.find(':') + 1);
+        if (principal.starts_with("User:") &&
+            (name == "ANONYMOUS" || (has_tls && name.contains('=')) ||
+             (has_sasl && has_user(server, name))))
+            continue;
+        complain_of(fmt::format(
+            "no client can be the super user {}: {}", principal,
+            has_sasl  ? "there is no such user yet"
+            : has_tls ? fmt::format("the principal of --client-cert {0} is User:CN={0}", name)
+                      : "without --user or --client-cert, every client is User:ANONYMOUS"));
     }
+}
 
-    /// Prints the error and returns false if the file cannot be written.
-    bool write(const ServeFlags& options, const Server& server) {
-        nlohmann::ordered_json json{{"bootstrap.servers", server.bootstrap_servers()},
-                                    {"pid", platform::this_process()}};
-        if (!options.control.empty()) json["control"] = options.control;
-        line_ = json_line(json);
-        if (const auto written = write_whole_file(options.ready_file, line_ + "\n"); !written) {
-            complain_of("--ready-file: " + written.error());
-            return false;
-        }
-        path_ = options.ready_file;
-        return true;
+/// Standard output has the settings for the first listener.
+void print_addresses(const Common& common, const SecurityFlags& flags, Server& server) {
+    const std::vector<ServedListener>& listeners = server.gateway().listeners();
+    for (const ServedListener& listener : listeners) {
+        if (listener.name.empty()) continue;
+        std::vector<std::string> bound;
+        bound.reserve(listener.ports.size());
+        for (const ListenerPort& port : listener.ports)
+            bound.push_back(host_and_port(port.host, port.number));
+        complain(core::printable(fmt::format("listener {} ({}) on {}, advertised as {}",
+                                             listener.name, listener.ports.front().rules.protocol(),
+                                             fmt::join(bound, ","), listener.bootstrap_servers())));
     }
-
-private:
-    std::filesystem::path path_;  ///< empty: nothing was written
-    std::string line_;
-};
+    if (!common.json)
+        print(fmt::format("bootstrap.servers={}\n{}", core::printable(server.bootstrap_servers()),
+                          flags.client_settings(server.gateway().options().security,
+                                                listeners.front().ports.front().rules)));
+}
 
 /// One line that tells who is there, rewritten on a terminal; elsewhere only what is worth a line.
 class Status {
@@ -198,80 +167,42 @@ bool open_control(Server& server, const ServeFlags& options) {
     return true;
 }
 
-/// Errors: what would go wrong later, when a run is at stake.
-std::expected<ServerOptions, std::string> server_options(const ServeFlags& options,
-                                                         std::size_t brokers) {
-    if (options.port + brokers - 1 > UINT16_MAX)
-        return std::unexpected(
-            fmt::format("--port {}: {} brokers need consecutive ports, and the highest port is {}; "
-                        "choose a lower one",
-                        options.port, brokers, UINT16_MAX));
-    constexpr std::size_t host_bytes_max = 253;
-    if (std::ranges::count(options.advertise, ':') == 1 || options.advertise.contains('/') ||
-        options.advertise.size() > host_bytes_max)
-        return std::unexpected(
-            fmt::format("--advertise {}: expected a host name or an IP address, without a port",
-                        options.advertise));
-    // What is there and can be written is not tried: a pipe would end by it.
-    std::error_code none;
-    if (!options.record.empty() && (!platform::may_write(options.record) ||
-                                    std::filesystem::is_directory(options.record, none)))
-        if (WholeFile trial(options.record); !trial.is_good())
-            return std::unexpected("--record: " + trial.finish().error());
-    ServerOptions wanted{
-        .gateway = {.address = options.address, .advertised_host = options.advertise},
-        .speed = options.speed,
-        .records = !options.record.empty()};
-    for (std::size_t i = 0; i < brokers; ++i)
-        wanted.gateway.ports.push_back(
-            static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i));
-    return wanted;
-}
-
-/// A scenario that expects something gets the history that its verdict needs.
-std::expected<void, std::string> add_history_and_data(const ServeFlags& options,
-                                                      const scenario::Scenario& scenario,
-                                                      ServerOptions& wanted) {
-    constexpr std::int64_t default_history = 250'000;
-    if (options.history.empty() ? scenario.expect == scenario::Expect{}
-                                : options.history != "all") {
-        wanted.history_max = options.history.empty()
-                                 ? default_history
-                                 : scenario::parse_integer(options.history).value_or(-1);
-        if (wanted.history_max < 0)
-            return std::unexpected(
-                fmt::format("--history {}: expected a number of records, or all", options.history));
-    }
-    if (options.data.empty()) return {};
-    if (wanted.records)
+/// Finds what would go wrong later, when a run is at stake.
+std::expected<void, std::string> check_recording(const ServeFlags& options) {
+    if (options.record.empty()) return {};
+    if (!options.cluster.data.empty())
         return std::unexpected(
             "--data cannot be combined with --record: a recording replays from empty disks, and "
             "the folder keeps changing. Use one of them.");
-    auto folder = DataFolder::open(options.data, scenario.cluster, [](const std::string& error) {
-        complain_of(
-            fmt::format("--data: {}. The server has stopped, and has acknowledged nothing that it "
-                        "could not write. Fix the cause, and start it again.",
-                        error));
-        std::_Exit(exit_not_as_expected);
-    });
-    if (!folder) return std::unexpected(folder.error());
-    wanted.data = *std::move(folder);
+    // What is there and can be written is not tried: a pipe would end by it.
+    std::error_code none;
+    if (!platform::may_write(options.record) || std::filesystem::is_directory(options.record, none))
+        if (WholeFile trial(options.record); !trial.is_good())
+            return std::unexpected("--record: " + trial.finish().error());
     return {};
 }
 
-std::expected<std::unique_ptr<Server>, std::string> start_server(
-    const ServeFlags& options, const scenario::Scenario& scenario) {
-    auto wanted = server_options(options, scenario.cluster.brokers.size());
-    if (!wanted) return std::unexpected(wanted.error());
-    if (const auto added = add_history_and_data(options, scenario, *wanted); !added)
-        return std::unexpected(added.error());
-    auto security = options.security.open(wanted->gateway.host());
-    if (!security) return std::unexpected(security.error());
-    wanted->gateway.security = *std::move(security);
-    return Server::start(scenario, *wanted);
+std::expected<void, std::string> check_history(const std::string& history) {
+    if (history.empty() || history == "all" || scenario::parse_integer(history) >= 0) return {};
+    return std::unexpected(
+        fmt::format("--history {}: expected a number of records, or all", history));
 }
 
-int serve(const Common& common, const ServeFlags& options) {
+std::expected<std::unique_ptr<Server>, std::string> start_server(const ServeFlags& options,
+                                                                 const ServeSetup& setup) {
+    constexpr std::int64_t default_history = 250'000;
+    ServerOptions wanted = setup.server;
+    wanted.speed = options.speed;
+    wanted.records = !options.record.empty();
+    // A scenario that expects something gets the history that its verdict needs.
+    if (!options.history.empty())
+        wanted.history_max = scenario::parse_integer(options.history);
+    else if (setup.loaded.scenario.expect == scenario::Expect{})
+        wanted.history_max = default_history;
+    return Server::start(setup.loaded.scenario, std::move(wanted));
+}
+
+int serve(const Common& common, ServeFlags& options) {
     core::Instant last = core::Instant::never();
     if (!options.last.empty()) {
         const auto time = scenario::parse_duration(options.last);
@@ -281,30 +212,39 @@ int serve(const Common& common, const ServeFlags& options) {
         }
         last = core::Instant{0} + *time;
     }
-    const auto loaded = scenario_of(options.choice);
-    if (!loaded) return exit_bad_input;
-    if (!common.quiet) warn_of_too_few_brokers(loaded->scenario.cluster);
+    auto usable = check_recording(options);
+    if (usable) usable = check_history(options.history);
+    if (!usable) {
+        complain_of(usable.error());
+        return exit_bad_input;
+    }
     platform::allow_many_open_files();
-    auto started = start_server(options, loaded->scenario);
+    const auto setup = set_up_server(common, options.cluster);
+    if (!setup) return was_interrupted() ? exit_interrupted : exit_bad_input;
+    if (!common.quiet) warn_of_too_few_brokers(setup->loaded.scenario.cluster);
+    auto started = start_server(options, *setup);
     if (!started) {
         complain_of(started.error());
         return exit_bad_input;
     }
     Server& server = **started;
-    if (!common.quiet && !common.json)
-        print(fmt::format("bootstrap.servers={}\n{}", core::printable(server.bootstrap_servers()),
-                          options.security.client_settings(server.gateway().options().security)));
+    if (!common.quiet) {
+        warn_of_unknown_super_users(server);
+        print_addresses(common, options.cluster.security, server);
+    }
     if (!flush_output()) return exit_not_as_expected;
     if (!open_control(server, options)) return exit_bad_input;
     std::shared_ptr<RecordingFile> recording;
     if (!options.record.empty()) {
         recording = std::make_shared<RecordingFile>(
-            common, options.record, trace_header(*loaded, options.choice), server.run());
+            common, options.record, trace_header(setup->loaded, options.cluster.choice),
+            server.run());
         server.on_inputs([recording] { recording->append_inputs(); });
     }
     {
         ReadyFile ready_file;
-        if (!options.ready_file.empty() && !ready_file.write(options, server)) {
+        if (!options.ready_file.empty() &&
+            !ready_file.write(options.ready_file, options.control, server)) {
             if (recording) recording->discard();
             return exit_not_as_expected;
         }
@@ -338,24 +278,12 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
         app.add_subcommand("serve", "Serve a simulated cluster to real clients on localhost");
     auto options = std::make_shared<ServeFlags>();
-    options->choice.add_to(*command);
-    command->get_option("SCENARIO")->required(false);
-    command->add_option(
-        "--port", options->port,
-        "Port of the first broker; the others use the following ports (default: any free ports)");
-    command->add_option("--address", options->address,
-                        "IP address to listen on (default: 127.0.0.1)");
-    command->add_option("--advertise", options->advertise,
-                        "Host name to advertise to clients (default: the listen address)");
+    options->cluster.add_to(*command);
     command->add_option("--speed", options->speed, "Simulated seconds per real second (default: 1)")
         ->check(CLI::Range(0.001, 1000.0));
     command->add_option("--for", options->last, "Stop after this much simulated time, such as 30s");
     command->add_flag("--until-eof", options->ends_with_input,
                       "Stop when standard input ends, as it does when the parent process dies");
-    command
-        ->add_option("--data", options->data,
-                     "Keep the cluster's data in this folder, and continue from it")
-        ->check([](const std::string& path) { return path.empty() ? "expected a folder" : ""; });
     command->add_option("--history", options->history,
                         "Records to check in full before only counting, or all (default: 250000; "
                         "all with `expect`)");
@@ -367,11 +295,11 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
     command->add_flag(
         "--control-stdio", options->controls_by_stdio,
         "Accept control commands on standard input, and stop when it ends; implies -q");
-    command->add_option("--ready-file", options->ready_file,
-                        "Write bootstrap.servers to this JSON file once clients can connect");
-    options->security.add_to(*command);
+    command
+        ->add_option("--ready-file", options->ready_file,
+                     "Write bootstrap.servers to this JSON file once clients can connect")
+        ->envname(ready_file_variable);
     command->callback([&common, &exit, options] {
-        options->security.add_settings(options->choice);
         Common own = common;
         // Standard output then has only responses.
         own.quiet |= options->controls_by_stdio;

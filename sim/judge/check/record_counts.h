@@ -19,7 +19,8 @@ class RecordCounts {
 public:
     struct Finding {
         std::int64_t count = 0;
-        bool is_exact = true;  ///< false: deciding it needs history that is not kept
+        bool is_exact = true;     ///< false: deciding it needs history that is not kept
+        bool is_minimum = false;  ///< what happened before the start may add to `count`
     };
     struct Findings {
         Finding lost;        ///< as in lost-acked
@@ -35,6 +36,12 @@ public:
     /// `names` outlives it.
     explicit RecordCounts(const trace::NameTable& names) : names_(names) {}
     void on_event(const trace::Event& event);
+    /// The logs have records from before the start. A producer may send any of them again.
+    /// `is_whole`: none that was acknowledged is missing.
+    void continue_earlier_data(bool is_whole) {
+        past_.duplicated.is_minimum = true;
+        past_.lost.is_minimum = !is_whole;
+    }
 
     const Counts& total() const { return total_; }
     Counts of(trace::Name node) const;

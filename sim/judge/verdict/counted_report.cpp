@@ -10,6 +10,11 @@ namespace {
 
 /// Faults can make Kafka allow a violation, and only the history tells whether they did.
 void judge_by_count(CheckRow& row, RecordCounts::Finding finding, const Report& report) {
+    // A minimum can show a violation, but never that there is none.
+    if (finding.is_minimum &&
+        (finding.count == 0 ||
+         (row.expected && row.expected->holds(finding.count, report.counts.sent))))
+        finding.is_exact = false;
     if (finding.count != row.found) {
         row.witnesses.clear();
         row.kinds.clear();

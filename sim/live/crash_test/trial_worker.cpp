@@ -93,7 +93,7 @@ std::expected<std::unique_ptr<Server>, std::string> start_cluster(Spec& spec) {
     spec.scenario = *std::move(scenario);
     if (!spec.security.tls_folder.empty()) {
         const auto tls = security::open_tls_folder(
-            {spec.security.tls_folder, "127.0.0.1", spec.client_certificates});
+            {spec.security.tls_folder, {"127.0.0.1"}, spec.client_certificates});
         if (!tls) return std::unexpected(tls.error());
         spec.security.tls = *tls;
     }

@@ -1,5 +1,6 @@
 #include "sim/live/security/admission.h"
 
+#include "core/base/assert.h"
 #include "core/protocol/alter_configs.h"
 #include "core/protocol/alter_user_scram_credentials.h"
 #include "core/protocol/incremental_alter_configs.h"
@@ -42,23 +43,38 @@ constexpr auto hide_passwords = [](auto& request) {
 Admission::Decision Admission::decide(const core::SharedBytes& frame) {
     if (exchange_ && !is_admitted()) return authenticate(*exchange_, frame);
     const core::ApiKey api = core::peek_request_header(frame.view())->api_key;
-    if (is_admitted() || api == core::ApiKey::api_versions) return without_secrets(api, frame);
+    if (is_admitted()) return without_secrets(api, frame);
+    if (api == core::ApiKey::api_versions) return list_versions(frame);
     if (api == core::ApiKey::sasl_handshake) return handshake(frame);
     return {.complaint =
                 fmt::format("it did not log in before its {} request; set security.protocol={}",
-                            core::to_string(api), security_.protocol())};
+                            core::to_string(api), rules_.protocol())};
+}
+
+/// A broker would keep a node for each client ID, and a recording each request.
+Admission::Decision Admission::list_versions(const core::SharedBytes& frame) const {
+    const core::RequestHeader header = *core::peek_request_header(frame.view());
+    const auto own = std::ranges::find(versions_.api_keys, core::ApiKey::api_versions,
+                                       &core::ApiVersionsResponse::ApiVersion::api_key);
+    ASSERT(own != versions_.api_keys.end(), "the server sets them before it serves a client");
+    if (header.api_version < own->min_version || header.api_version > own->max_version)
+        return {.response = core::encode_response(
+                    {header.correlation_id},
+                    core::ApiVersionsResponse{core::ErrorCode::unsupported_version, {*own}}, 0)};
+    return {.response =
+                core::encode_response({header.correlation_id}, versions_, header.api_version)};
 }
 
 Admission::Decision Admission::handshake(const core::SharedBytes& frame) {
     const auto request = core::decode_request<core::SaslHandshakeRequest>(frame);
     if (!request) return {.complaint = malformed};
-    core::SaslHandshakeResponse response{.mechanisms = {mechanisms.begin(), mechanisms.end()}};
+    core::SaslHandshakeResponse response{.mechanisms = rules_.mechanisms};
     Decision decision;
-    if (std::ranges::count(mechanisms, request->body.mechanism) == 0) {
+    if (std::ranges::count(rules_.mechanisms, request->body.mechanism) == 0) {
         response.error_code = core::ErrorCode::unsupported_sasl_mechanism;
         decision.complaint =
             fmt::format("its SASL mechanism is not supported; set sasl.mechanism to one of {}",
-                        fmt::join(mechanisms, ", "));
+                        fmt::join(rules_.mechanisms, ", "));
     } else {
         exchange_.emplace(request->body.mechanism, find_);
         has_bare_tokens_ = request->header.api_version == 0;
@@ -90,11 +106,11 @@ Admission::Decision Admission::without_secrets(core::ApiKey api, const core::Sha
     switch (api) {
         case core::ApiKey::sasl_handshake:
             return {.forward = frame,
-                    .complaint = security_.needs_sasl()
+                    .complaint = rules_.needs_sasl
                                      ? ""
-                                     : fmt::format("it uses SASL, but this server has no --user; "
-                                                   "set security.protocol={}",
-                                                   security_.protocol())};
+                                     : fmt::format("it uses SASL, but this server has no --user "
+                                                   "for this port; set security.protocol={}",
+                                                   rules_.protocol())};
         // This also keeps a client from stating its own identity; see peer_identity.h.
         case core::ApiKey::sasl_authenticate:
             return rewritten<core::SaslAuthenticateRequest>(frame, [](auto& body) { body = {}; });

@@ -21,6 +21,7 @@ public:
     std::optional<std::string> step(std::string_view token);
     bool is_complete() const { return is_complete_; }
     const std::string& user() const { return user_; }
+    std::size_t memory_bytes() const { return user_.size() + nonce_.size() + transcript_.size(); }
     /// Kafka's message to the client, which does not tell whether the user exists.
     std::string failure() const;
 

@@ -4,6 +4,7 @@
 #include "sim/live/security/certificates.h"
 #include "sim/platform/files.h"
 
+#include <fmt/format.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
@@ -73,9 +74,27 @@ private:
         write(stem + ".pem", to_pem(identity.certificate.get()));
     }
 
+    /// Clients that used these would neither trust the new authority nor be trusted by it.
+    void retire_client_files() {
+        std::vector<std::string> names;
+        std::error_code error;
+        for (const fs::directory_entry& entry : fs::directory_iterator(folder_, error))
+            if (std::string name = entry.path().filename().string();
+                name == "truststore.p12" || (name.starts_with("client-") && name.ends_with(".pem")))
+                names.push_back(std::move(name));
+        for (const std::string& name : names) {
+            std::string old = name + ".old";
+            while (has(old)) old += ".old";
+            fs::rename(folder_ / name, folder_ / old, error);
+            require(!error, name + " is from an earlier ca.pem; remove it");
+        }
+    }
+
     void create_missing() {
-        if (!has("ca.pem") && !has("server.pem") && !has("server.key"))
+        if (!has("ca.pem") && !has("server.pem") && !has("server.key")) {
+            if (!has("ca.key")) retire_client_files();
             write("ca", make_authority());
+        }
         const Identity authority = read("ca");
         if (!require(authority.certificate != nullptr,
                      "ca.pem must be the PEM certificate that has signed server.pem"))
@@ -88,10 +107,9 @@ private:
                                " is missing, and creating it needs ca.key, the unencrypted key of "
                                "ca.pem");
         };
-        if (can_issue("server.pem"))
-            write("server",
-                  issue(authority, "localhost",
-                        {request_.host, "localhost", "127.0.0.1", "::1", "host.docker.internal"}));
+        std::set<std::string> hosts(request_.hosts.begin(), request_.hosts.end());
+        hosts.insert({"localhost", "127.0.0.1", "::1", "host.docker.internal"});
+        if (can_issue("server.pem")) write("server", issue(authority, "localhost", hosts));
         for (const std::string& name : request_.clients) {
             if (!can_issue("client-" + name + ".pem")) continue;
             const Identity client = issue(authority, name, {});
@@ -117,13 +135,14 @@ private:
                 "server.key must be the unencrypted PEM key of server.pem");
         X509* certificate = server.certificate.get();
         const std::string renew = "remove it and server.key to get new ones";
-        const char* host = request_.host.c_str();
         require(X509_cmp_current_time(X509_get0_notAfter(certificate)) > 0,
                 "server.pem has expired; " + renew);
-        require(X509_check_ip_asc(certificate, host, 0) == 1 ||
-                    X509_check_host(certificate, host, 0, 0, nullptr) == 1,
-                "server.pem is not valid for " + request_.host +
-                    "; --advertise a name that it has, or " + renew);
+        for (const std::string& host : request_.hosts)
+            require(
+                X509_check_ip_asc(certificate, host.c_str(), 0) == 1 ||
+                    X509_check_host(certificate, host.c_str(), 0, 0, nullptr) == 1,
+                fmt::format("server.pem is not valid for {}; advertise a name that it has, or {}",
+                            host, renew));
         require(SSL_CTX_load_verify_file(context, (folder_ / "ca.pem").string().c_str()) == 1,
                 "ca.pem is damaged");
         SSL_CTX_set_client_CA_list(context,
@@ -147,7 +166,8 @@ private:
 }  // namespace
 
 std::expected<std::shared_ptr<ssl_ctx_st>, std::string> open_tls_folder(const TlsRequest& request) {
-    if (!is_plain_name(request.host)) return std::unexpected(request.host + " is not a host name");
+    for (const std::string& host : request.hosts)
+        if (!is_plain_name(host)) return std::unexpected(host + " is not a host name");
     for (const std::string& name : request.clients)
         if (!is_plain_name(name) || name.size() > ub_common_name)
             return std::unexpected("--client-cert takes up to 64 letters, digits and ._-:@");

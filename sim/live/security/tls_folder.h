@@ -14,12 +14,13 @@ namespace brokerscope::sim::security {
 
 struct TlsRequest {
     std::string folder;
-    std::string host;  ///< that the brokers advertise
+    std::vector<std::string> hosts;  ///< that the brokers advertise
     /// If there are any, every client needs a certificate.
     std::vector<std::string> clients;
 };
 
-/// Creates the files that are missing, and never replaces one. The error has the remedy.
+/// Creates the files that are missing, and never overwrites one. With a new authority, the old
+/// one's files get the ending `.old`. The error has the remedy.
 std::expected<std::shared_ptr<ssl_ctx_st>, std::string> open_tls_folder(const TlsRequest& request);
 
 }  // namespace brokerscope::sim::security

@@ -14,6 +14,32 @@ std::string address_text(const tcp::endpoint& endpoint) {
     return fmt::format("{}:{}", endpoint.address().to_string(), endpoint.port());
 }
 
+error_code probe_port(const std::string& address, std::uint16_t port) {
+    error_code error;
+    asio::ip::address target = asio::ip::make_address(address, error);
+    if (error) return error;
+    if (target.is_unspecified())
+        target = asio::ip::make_address(target.is_v4() ? "127.0.0.1" : "::1", error);
+    asio::io_context io;
+    tcp::socket socket(io);
+    error = asio::error::timed_out;
+    socket.async_connect({target, port}, [&error](const error_code& result) { error = result; });
+    io.run_for(std::chrono::seconds(5));  // Windows retries a refused connection for two
+    return error;
+}
+
+error_code BrokerPort::listen(const std::string& host, std::uint16_t port) {
+    error_code error;
+    if (const asio::ip::address address = asio::ip::make_address(host, error); !error)
+        return listen({address, port});
+    const auto found = tcp::resolver(acceptor_.get_executor())
+                           .resolve(host, "0", tcp::resolver::numeric_service, error);
+    if (error) return error;
+    for (const auto& entry : found)
+        if (entry.endpoint().address().is_v4()) return listen({entry.endpoint().address(), port});
+    return listen({found.begin()->endpoint().address(), port});
+}
+
 error_code BrokerPort::listen(const tcp::endpoint& endpoint) {
     bound_ = endpoint;
     error_code error = reopen();
@@ -37,6 +63,7 @@ void BrokerPort::close() {
 error_code BrokerPort::reopen() {
     close();
     error_code error;
+    if (!is_listening_ && !platform::abilities().refuses_at_bound_port) return error;
     (void)acceptor_.open(bound_.protocol(), error);
     if (!error)
         (void)acceptor_.set_option(

@@ -4,11 +4,11 @@
 #include "core/protocol/peer_identity.h"
 #include "sim/live/security/admission.h"
 #include "sim/live/serve/broker_port.h"
+#include "sim/live/serve/login_budget.h"
 #include "sim/live/serve/request_frames.h"
 #include "sim/live/serve/tls_stream.h"
 
 #include <fmt/format.h>
-#include <boost/asio/ip/host_name.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -40,8 +40,8 @@ constexpr int reads_max = 16;
 constexpr std::size_t unread_max = 4 << 20;
 /// Requests of all connections that the world has not taken: until it does, nobody is read.
 constexpr std::size_t untaken_max = 256 << 20;
-/// sasl.server.max.receive.size
-constexpr std::size_t login_bytes_max = 512 << 10;
+/// The memory of all connections that have not logged in.
+constexpr std::size_t before_login_bytes_max = 128 << 20;
 /// Two reasons that begin alike are the same one.
 constexpr std::size_t reason_words = 16;
 
@@ -51,16 +51,10 @@ constexpr std::chrono::milliseconds lookup_pause{3};
 
 }  // namespace
 
-std::string GatewayOptions::host() const {
-    if (!advertised_host.empty()) return advertised_host;
-    error_code error;
-    const bool is_any = asio::ip::make_address(address, error).is_unspecified();
-    return is_any && !error ? asio::ip::host_name(error) : address;
-}
-
 class Gateway::Impl {
 public:
     explicit Impl(GatewayOptions options) : options_(std::move(options)), idle_(io_), alarm_(io_) {}
+    // NOLINTNEXTLINE(bugprone-exception-escape): Asio throws here only if memory runs out
     ~Impl() { stop(); }
 
     std::expected<void, std::string> listen();
@@ -68,6 +62,7 @@ public:
     GatewayOptions options_;
     security::Vault vault_{options_.is_recorded};
     FindUser find_user_;
+    core::ApiVersionsResponse versions_;
     std::vector<core::Endpoint> endpoints_;
 
     struct Outgoing {
@@ -82,7 +77,7 @@ public:
     void wake() {
         asio::post(io_, [this] { is_woken_ = true; });
     }
-    BrokerPort& port(std::size_t broker) { return ports_.at(broker); }
+    void set_listening(std::size_t broker, bool is_listening);
     void note_closed(const std::string& peer, std::string_view reason);
     Notes notes_;
     std::size_t connection_count() const { return connections_.size(); }
@@ -92,17 +87,28 @@ private:
     struct Connection {
         Connection(tcp::socket opened, std::size_t to, Impl& gateway)
             : socket(std::move(opened)),
-              broker(to),
+              port(to),
+              broker(to % gateway.endpoints_.size()),
+              listener(to / gateway.endpoints_.size()),
+              rules(gateway.options_.listeners[listener].ports[broker].rules),
               requests(gateway.options_.request_bytes_max, gateway.options_.release),
-              admission(gateway.options_.security, gateway.vault_,
-                        std::bind_front(gateway.find_user_, to)) {}
+              admission(rules, gateway.versions_, gateway.vault_,
+                        std::bind_front(gateway.find_user_, broker)),
+              number(gateway.next_number_++) {
+            requests.set_before_login(!admission.is_admitted());
+        }
         tcp::socket socket;
+        std::size_t port;  ///< its place in `ports_`
         std::size_t broker;
+        std::size_t listener;
+        const security::PortRules& rules;
         std::string peer;
         GuestLink link;  ///< 0 until the first request says who it is
         RequestFrames requests;
         security::Admission admission;
+        std::uint64_t number;  ///< in the order of their arrival
         std::unique_ptr<TlsStream> tls;
+        bool is_in_handshake = false;
         std::string host;
         bool is_identified = false;
         struct Response {
@@ -119,8 +125,8 @@ private:
         Clock::time_point last_used = Clock::now();
 
         bool may_ask() const {
-            // The gateway responds to a login itself, and must not overtake the broker.
-            if (is_closing || (!admission.is_admitted() && !unanswered.empty())) return false;
+            // Before its login, a client gets one response at a time.
+            if (is_closing || (!admission.is_admitted() && unread_bytes > 0)) return false;
             return unanswered.size() < requests_max && unread_bytes <= unread_max &&
                    std::ranges::count(unanswered, core::ApiKey::fetch) < fetches_max;
         }
@@ -133,12 +139,13 @@ private:
     using Pointer = std::shared_ptr<Connection>;
 
     void stop();
-    void on_accepted(std::size_t broker, tcp::socket socket);
+    void on_accepted(std::size_t port, tcp::socket socket);
     void begin(const Pointer& connection);
     void read(const Pointer& connection);
     void on_read(Connection& connection, const error_code& error, core::BytesView bytes);
     bool admit(Connection& connection, ReceivedRequest& request);
     void identify(Connection& connection);
+    void limit_memory_before_login(Connection& connection);
     bool read_some(Connection& connection);
     void take_requests(Connection& connection);
     void write(const Pointer& connection);
@@ -147,7 +154,7 @@ private:
     void look_for_idle();
 
     asio::io_context io_{1};
-    std::deque<BrokerPort> ports_;
+    std::deque<BrokerPort> ports_;  ///< listener by listener
     asio::steady_timer idle_;
     asio::steady_timer alarm_;  ///< ends the wait of `take`
     bool is_alarm_set_ = false;
@@ -159,27 +166,40 @@ private:
     std::array<std::byte, 64 << 10> buffer_;  ///< for whoever has something to read
     std::map<GuestLink, Connection*> links_;
     std::int64_t next_link_ = 1;
+    LoginBudget<Connection> before_login_{before_login_bytes_max};
+    std::uint64_t next_number_ = 0;
 };
 
 std::expected<void, std::string> Gateway::Impl::listen() {
-    error_code error;
-    const asio::ip::address address = asio::ip::make_address(options_.address, error);
-    if (error)
-        return std::unexpected(
-            fmt::format("\"{}\" is not an IP address; use one such as 127.0.0.1, ::1 or 0.0.0.0",
-                        core::printable(options_.address)));
-    const std::string host = options_.host();
-    for (const std::uint16_t port : options_.ports) {
-        ports_.emplace_back(io_, notes_, std::bind_front(&Impl::on_accepted, this, ports_.size()));
-        error = ports_.back().listen({address, port});
-        if (error)
-            return std::unexpected(fmt::format("cannot listen on {}:{}: {}",
-                                               core::printable(options_.address), port,
-                                               error.message()));
-        endpoints_.push_back({host, ports_.back().number()});
+    if (options_.listeners.empty()) {
+        auto plain = default_listener(options_.address, options_.advertised_host, options_.ports,
+                                      options_.security.rules());
+        if (!plain) return std::unexpected(plain.error());
+        options_.listeners.push_back(*std::move(plain));
     }
+    for (ServedListener& listener : options_.listeners) {
+        for (ListenerPort& port : listener.ports) {
+            ASSERT(!port.rules.needs_tls || options_.security.tls != nullptr);
+            BrokerPort& socket = ports_.emplace_back(
+                io_, notes_, std::bind_front(&Impl::on_accepted, this, ports_.size()));
+            if (const error_code error = socket.listen(port.host, port.number))
+                return std::unexpected(fmt::format("cannot listen on {}:{}: {}",
+                                                   core::printable(port.host), port.number,
+                                                   error.message()));
+            port.host = socket.address();
+            port.number = socket.number();
+            if (port.advertised.port == 0) port.advertised.port = port.number;
+        }
+    }
+    for (const ListenerPort& port : options_.listeners.front().ports)
+        endpoints_.push_back(port.advertised);
     look_for_idle();
     return {};
+}
+
+void Gateway::Impl::set_listening(std::size_t broker, bool is_listening) {
+    for (std::size_t port = broker; port < ports_.size(); port += endpoints_.size())
+        ports_[port].set_listening(is_listening);
 }
 
 void Gateway::Impl::stop() {
@@ -195,9 +215,9 @@ void Gateway::Impl::stop() {
     }
 }
 
-void Gateway::Impl::on_accepted(std::size_t broker, tcp::socket socket) {
+void Gateway::Impl::on_accepted(std::size_t port, tcp::socket socket) {
     if (connections_.size() < options_.connections_max)
-        return begin(std::make_shared<Connection>(std::move(socket), broker, *this));
+        return begin(std::make_shared<Connection>(std::move(socket), port, *this));
     notes_.add("max.connections",
                fmt::format(
                    "refused a connection: the limit of {} connections is reached (max.connections)",
@@ -212,14 +232,28 @@ void Gateway::Impl::begin(const Pointer& connection) {
     (void)connection->socket.set_option(tcp::no_delay(true), ignored);
     (void)connection->socket.non_blocking(true, ignored);
     connections_[connection.get()] = connection;
-    if (!options_.security.tls) return read(connection);
-    connection->tls = std::make_unique<TlsStream>(connection->socket, options_.security);
-    connection->is_reading = true;
+    if (!connection->rules.needs_tls) return read(connection);
+    connection->tls =
+        std::make_unique<TlsStream>(connection->socket, options_.security, connection->rules);
+    connection->is_reading = connection->is_in_handshake = true;
     connection->tls->handshake([this, connection](bool is_done, const std::string& why) {
-        connection->is_reading = false;
+        connection->is_reading = connection->is_in_handshake = false;
         if (!is_done) close(*connection, why);
+        limit_memory_before_login(*connection);
         read(connection);
     });
+    limit_memory_before_login(*connection);
+}
+
+void Gateway::Impl::limit_memory_before_login(Connection& connection) {
+    if (connection.is_closed || (!connection.is_in_handshake && connection.admission.is_admitted()))
+        return before_login_.forget(connection.number);
+    before_login_.charge(connection.number, connection,
+                         connection.requests.memory_bytes() + connection.unread_bytes +
+                             connection.admission.memory_bytes() +
+                             (connection.tls ? TlsStream::memory_bytes : 0));
+    while (Connection* oldest = before_login_.one_too_many())
+        close(*oldest, "too many clients are logging in, and it has waited the longest");
 }
 
 void Gateway::Impl::read(const Pointer& connection) {
@@ -272,9 +306,7 @@ void Gateway::Impl::on_read(Connection& connection, const error_code& error,
     connection.last_used = Clock::now();
     connection.requests.add(bytes);
     take_requests(connection);
-    if (!connection.admission.is_admitted() &&
-        connection.requests.pending_bytes() > login_bytes_max)
-        close(connection, "it sent too much before its SASL login");
+    if (connection.rules.needs_sasl) limit_memory_before_login(connection);
 }
 
 std::vector<GuestInput> Gateway::Impl::take(Clock::time_point until) {
@@ -307,6 +339,9 @@ std::vector<GuestInput> Gateway::Impl::take(Clock::time_point until) {
 bool Gateway::Impl::admit(Connection& connection, ReceivedRequest& request) {
     auto decision = connection.admission.decide(request.frame);
     connection.requests.expect_tokens(connection.admission.expects_token());
+    connection.requests.set_before_login(!connection.admission.is_admitted());
+    if (connection.rules.needs_sasl && connection.admission.is_admitted())
+        before_login_.forget(connection.number);
     if (decision.closes()) {
         note_closed(connection.peer, decision.complaint);
         connection.is_closing = true;
@@ -355,7 +390,8 @@ void Gateway::Impl::take_requests(Connection& connection) {
             inbox_.push_back({.kind = GuestInput::Kind::open,
                               .link = connection.link,
                               .program = std::move(request.client_id),
-                              .broker = connection.broker});
+                              .broker = connection.broker,
+                              .listener = connection.listener});
         }
         identify(connection);
         if (request.is_answered) connection.unanswered.push_back(request.api);
@@ -440,6 +476,7 @@ void Gateway::Impl::on_written(const Pointer& connection) {
 void Gateway::Impl::close(Connection& connection, std::string_view reason) {
     if (std::exchange(connection.is_closed, true)) return;
     if (!reason.empty()) note_closed(connection.peer, reason);
+    before_login_.forget(connection.number);
     error_code ignored;
     (void)connection.socket.shutdown(tcp::socket::shutdown_both, ignored);
     (void)connection.socket.close(ignored);
@@ -455,7 +492,7 @@ std::pair<std::uint16_t, std::uint16_t> Gateway::Impl::ports_of(GuestLink link) 
     if (found == links_.end()) return {};
     error_code ignored;
     return {found->second->socket.remote_endpoint(ignored).port(),
-            ports_[found->second->broker].number()};
+            ports_[found->second->port].number()};
 }
 
 void Gateway::Impl::look_for_idle() {
@@ -494,7 +531,10 @@ std::vector<GuestInput> Gateway::take(Clock::time_point until) { return impl_->t
 std::pair<std::uint16_t, std::uint16_t> Gateway::ports_of(GuestLink link) const {
     return impl_->ports_of(link);
 }
-void Gateway::find_users_with(FindUser find) { impl_->find_user_ = std::move(find); }
+void Gateway::prepare_logins(FindUser find, core::ApiVersionsResponse versions) {
+    impl_->find_user_ = std::move(find);
+    impl_->versions_ = std::move(versions);
+}
 security::Vault& Gateway::vault() { return impl_->vault_; }
 const GatewayOptions& Gateway::options() const { return impl_->options_; }
 void Gateway::wake() { impl_->wake(); }
@@ -508,13 +548,19 @@ void Gateway::on_gone(GuestLink link) {
 }
 
 void Gateway::set_listening(std::size_t broker, bool is_listening) {
-    impl_->port(broker).set_listening(is_listening);
+    impl_->set_listening(broker, is_listening);
 }
 
 void Gateway::flush() { impl_->flush(); }
 
 void Gateway::note_closed(const std::string& who, const std::string& why) {
     impl_->note_closed(who, why);
+}
+
+void Gateway::note(const std::string& line) {
+    constexpr std::size_t bytes_max = 1000;
+    const std::string_view shown = std::string_view(line).substr(0, bytes_max);
+    impl_->notes_.add(shown, shown);
 }
 
 std::vector<std::string> Gateway::notes() { return impl_->notes_.take(); }

@@ -7,8 +7,10 @@
 // or reads too slowly, has to wait: its socket is not read meanwhile.
 
 #include "core/base/releases.h"
+#include "core/protocol/api_versions.h"
 #include "sim/live/security/credentials.h"
 #include "sim/live/security/security.h"
+#include "sim/live/serve/listeners.h"
 #include "sim/run/guests.h"
 #include "sim/world/guest/guest_link.h"
 
@@ -28,6 +30,7 @@ class io_context;
 namespace brokerscope::sim {
 
 struct GatewayOptions {
+    // These three describe the one listener, unless `listeners` has any.
     std::string address = "127.0.0.1";
     /// What programs are told to connect to (advertised.listeners). Empty: `address`, or the name
     /// of this machine where that is 0.0.0.0 or ::, as in Kafka.
@@ -40,8 +43,7 @@ struct GatewayOptions {
     security::Security security = {};
     bool is_recorded = true;        ///< see security::Vault
     bool tells_identities = false;  ///< to the brokers; see peer_identity.h
-
-    std::string host() const;  ///< that is advertised
+    std::vector<ServedListener> listeners = {};
 };
 
 class Gateway final : public GuestCarrier {
@@ -50,13 +52,15 @@ public:
     static std::expected<std::unique_ptr<Gateway>, std::string> open(const GatewayOptions& options);
     ~Gateway() override;
 
-    /// Where programs reach each broker.
+    /// Where programs reach each broker, through the first listener.
     const std::vector<core::Endpoint>& endpoints() const;
+    /// With the addresses and ports that they have got.
+    const std::vector<ServedListener>& listeners() const { return options().listeners; }
 
     using FindUser = std::function<std::optional<security::Credential>(
         std::size_t broker, const std::string& user, security::Scram)>;
-    /// Needed before the first login.
-    void find_users_with(FindUser find);
+    /// Needed before the first login. `versions` is the brokers' response to ApiVersions.
+    void prepare_logins(FindUser find, core::ApiVersionsResponse versions);
     security::Vault& vault();
     const GatewayOptions& options() const;
 
@@ -72,6 +76,8 @@ public:
     void flush();
     /// A broker has hung up on `who`: that is one of the `notes`.
     void note_closed(const std::string& who, const std::string& why);
+    /// Adds one of the `notes`, unless the same one was added a moment ago.
+    void note(const std::string& line);
     /// Lines for whoever runs the server: connections that were refused or cut off, and why.
     std::vector<std::string> notes();
     /// The client's port and the broker's; zeros if the connection is closed.

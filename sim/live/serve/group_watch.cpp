@@ -2,6 +2,7 @@
 
 #include "core/protocol/list_groups.h"
 #include "core/protocol/offset_fetch.h"
+#include "core/protocol/share_offsets.h"
 #include "sim/live/serve/own_request.h"
 #include "sim/run/run.h"
 #include "sim/session/inspect/topic_content.h"
@@ -27,9 +28,17 @@ const GroupWatch::Group& GroupWatch::group(const std::string& id) const {
 
 void GroupWatch::load_offsets(Server& server) {
     for (std::size_t broker = 0; broker < server.endpoints().size(); ++broker) {
-        const auto listed = ask_broker(server, broker, core::ListGroupsRequest{}, 0);
+        // Version 5 tells the type of a group.
+        const bool may_share =
+            run_.scenario().cluster.fixes.release() >= core::share_groups_release;
+        const auto listed =
+            ask_broker(server, broker, core::ListGroupsRequest{}, may_share ? 5 : 0);
         if (!listed) continue;
         for (const auto& group : listed->groups) {
+            if (group.group_type == "share") {
+                load_share_offsets(server, broker, group.group_id);
+                continue;
+            }
             const auto fetched = ask_broker(
                 server, broker,
                 core::OffsetFetchRequest{.group_id = group.group_id, .topics = std::nullopt}, 2);
@@ -40,6 +49,19 @@ void GroupWatch::load_offsets(Server& server) {
                                                                 core::Offset{one.committed_offset});
         }
     }
+}
+
+/// A leader loads a share partition only at its first ShareFetch, so no event has told them yet.
+void GroupWatch::load_share_offsets(Server& server, std::size_t broker, const std::string& id) {
+    const auto described =
+        ask_broker(server, broker, core::DescribeShareGroupOffsetsRequest{{{.group_id = id}}}, 0);
+    if (!described) return;
+    for (const auto& group : described->groups)
+        for (const auto& topic : group.topics)
+            for (const auto& one : topic.partitions)
+                if (one.error_code == core::ErrorCode::none && one.start_offset >= 0)
+                    groups_[id].offsets.try_emplace({topic.name, one.partition_index},
+                                                    core::Offset{one.start_offset});
 }
 
 void GroupWatch::on_event(const core::trace::Event& event) {

@@ -49,6 +49,7 @@ private:
         bool has_records = false;
         bool has_open = false;  ///< records in or behind an open transaction
     };
+    void load_share_offsets(Server& server, std::size_t broker, const std::string& id);
     void on_event(const core::trace::Event& event) override;
 
     Run& run_;

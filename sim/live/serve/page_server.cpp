@@ -22,19 +22,22 @@ const char* media_type(std::string_view name) {
 }
 
 struct PageExchange {
+    explicit PageExchange(boost::asio::ip::tcp::socket accepted) : socket(std::move(accepted)) {}
     boost::asio::ip::tcp::socket socket;
     boost::beast::flat_buffer buffer;
-    http::request<http::empty_body> request;
+    http::request_parser<http::empty_body> request;
     http::response<http::string_body> response;
 };
 
 void respond(const Pages& files, boost::asio::ip::tcp::socket socket) {
-    const auto exchange = std::make_shared<PageExchange>(PageExchange{std::move(socket)});
+    const auto exchange = std::make_shared<PageExchange>(std::move(socket));
+    // A browser sends the cookies of every application on localhost, whatever its port.
+    exchange->request.header_limit(256 << 10);
     http::async_read(
         exchange->socket, exchange->buffer, exchange->request,
         [&files, exchange](const boost::system::error_code& error, std::size_t) {
             if (error) return;
-            const std::string target(exchange->request.target());
+            const std::string target(exchange->request.get().target());
             const std::string name = target.substr(1, target.find('?') - 1);
             const auto file = files.find(name.empty() ? "index.html" : name);
             auto& response = exchange->response;
@@ -45,6 +48,7 @@ void respond(const Pages& files, boost::asio::ip::tcp::socket socket) {
             }
             response.keep_alive(false);
             response.prepare_payload();
+            if (exchange->request.get().method() == http::verb::head) response.body().clear();
             http::async_write(exchange->socket, response,
                               [exchange](const boost::system::error_code&, std::size_t) {});
         });

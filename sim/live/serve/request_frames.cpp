@@ -15,8 +15,12 @@ namespace brokerscope::sim {
 namespace {
 
 constexpr std::size_t length_bytes = 4;
-/// Room is made for so many times as many bytes as have come.
-constexpr std::size_t trust = 64;
+/// Memory is reserved for at most so many times the bytes that have arrived.
+constexpr std::size_t trust = 4;
+/// sasl.server.max.receive.size
+constexpr std::size_t login_bytes_max = 512 << 10;
+/// Decoding can take a hundred times the size of a request that consists of names.
+constexpr std::size_t without_records_max = 4 << 20;
 
 /// What speaks another protocol, by its first four bytes.
 std::string_view stranger(core::BytesView first) {
@@ -25,8 +29,8 @@ std::string_view stranger(core::BytesView first) {
         if (text == method)
             return "it sent an HTTP request, but this port serves the Kafka protocol";
     if (text.starts_with("\x16\x03"))
-        return "it uses TLS, but this server has no --tls; set security.protocol=PLAINTEXT, or "
-               "SASL_PLAINTEXT with --user";
+        return "it uses TLS, but this server has no --tls for this port; set "
+               "security.protocol=PLAINTEXT, or SASL_PLAINTEXT with --user";
     return {};
 }
 
@@ -70,6 +74,8 @@ void RequestFrames::add(core::BytesView bytes) {
     bytes_.erase(bytes_.begin(), bytes_.begin() + static_cast<std::ptrdiff_t>(read_));
     read_ = 0;
     const core::BytesView more = bytes.first(std::min(bytes.size(), size_ - frame_.size()));
+    if (const std::size_t needed = frame_.size() + more.size(); needed > frame_.capacity())
+        frame_.reserve(std::min(size_, needed * trust));
     frame_.insert(frame_.end(), more.begin(), more.end());
     bytes_.insert(bytes_.end(), bytes.begin() + static_cast<std::ptrdiff_t>(more.size()),
                   bytes.end());
@@ -92,6 +98,11 @@ std::expected<std::optional<ReceivedRequest>, std::string> RequestFrames::next()
                             "(socket.request.max.bytes)",
                             length, frame_max_));
         }
+        if (is_before_login_ && std::cmp_greater(length, login_bytes_max)) {
+            const std::string_view who = stranger(rest.first(length_bytes));
+            return std::unexpected(
+                std::string(who.empty() ? "it sent too much before its SASL login" : who));
+        }
         size_ = static_cast<std::size_t>(length);
         const core::BytesView begun =
             rest.subspan(length_bytes).first(std::min(size_, rest.size() - length_bytes));
@@ -99,6 +110,12 @@ std::expected<std::optional<ReceivedRequest>, std::string> RequestFrames::next()
         frame_.assign(begun.begin(), begun.end());
         read_ += length_bytes + begun.size();
     }
+    if (size_ > without_records_max && frame_.size() >= sizeof(std::int16_t) &&
+        core::load_big_endian<std::int16_t>(frame_.data()) !=
+            std::to_underlying(core::ApiKey::produce))
+        return std::unexpected(
+            fmt::format("its request has {} bytes, and only Produce may have more than {}", size_,
+                        without_records_max));
     if (frame_.size() < size_) return std::nullopt;
     size_ = 0;
     ReceivedRequest request;

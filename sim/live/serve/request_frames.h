@@ -34,6 +34,9 @@ public:
     std::expected<std::optional<ReceivedRequest>, std::string> next();
     /// While this is set, frames are SASL tokens without a header.
     void expect_tokens(bool expects) { expects_tokens_ = expects; }
+    /// While this is set, a frame must be small.
+    void set_before_login(bool is_before) { is_before_login_ = is_before; }
+    std::size_t memory_bytes() const { return frame_.capacity() + bytes_.capacity(); }
     /// How many bytes have come behind the last request that `next` gave.
     std::size_t pending_bytes() const;
 
@@ -41,6 +44,7 @@ private:
     std::size_t frame_max_;
     core::Release release_;
     bool expects_tokens_ = false;
+    bool is_before_login_ = false;
     core::Bytes bytes_;
     std::size_t read_ = 0;  ///< of `bytes_`
     core::Bytes frame_;     ///< that has begun to come; what is behind it lies in `bytes_`

@@ -1,12 +1,16 @@
 #include "sim/live/serve/server.h"
 
 #include "core/base/printable.h"
-#include "sim/live/serve/data_folder.h"
+#include "core/broker/broker.h"
+#include "core/metadata/metadata_image.h"
+#include "sim/live/data/data_folder.h"
 #include "sim/live/serve/users.h"
+#include "sim/run/process_of.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -38,7 +42,8 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
     options.gateway.release = scenario.cluster.fixes.release();
     options.gateway.is_recorded = options.records;
     options.gateway.tells_identities =
-        !options.gateway.security.is_plaintext() ||
+        !options.gateway.security.rules().is_plaintext() ||
+        has_port(options.gateway.listeners, &security::PortRules::needs_sasl) ||
         std::ranges::any_of(scenario.cluster.brokers, [](const scenario::Broker& broker) {
             return broker.config.contains("authorizer.class.name");
         });
@@ -47,14 +52,18 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
     std::unique_ptr<Server> server(new Server(*std::move(gateway), options.speed));
     ASSERT(!options.data || !options.records);
     server->data_ = options.data;
-    const bool has_earlier_data = options.data && options.data->is_used();
+    // Only now, so that a port that is taken leaves the folder unchanged.
+    if (options.data) {
+        const auto changes = options.data->prepare();
+        if (!changes) return std::unexpected(changes.error());
+        for (const std::string& change : *changes)
+            if (options.on_data_change) options.on_data_change(change);
+    }
+    Outside outside = server->describe_outside(options);
     // The same seed would draw the IDs of existing topics and of the brokers' earlier processes.
-    if (has_earlier_data) scenario.seed += static_cast<std::uint64_t>(wall_clock().value);
-    scenario.came.outside = std::make_shared<Outside>(Outside{
-        .advertised = server->endpoints(),
-        .before = std::make_shared<scenario::Scenario>(scenario),
-        .history_max = options.data ? options.history_max.value_or(INT64_MAX) : options.history_max,
-        .has_earlier_data = has_earlier_data});
+    if (outside.has_earlier_data) scenario.seed += static_cast<std::uint64_t>(wall_clock().value);
+    outside.before = std::make_shared<scenario::Scenario>(scenario);
+    scenario.came.outside = std::make_shared<Outside>(std::move(outside));
     GuestCarrier* carrier = &server->switchboard_;
     if (options.data) carrier = &server->gate_;
     scenario.came.time_zero = wall_clock();
@@ -66,6 +75,9 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
                                                               .keep_inputs = options.records});
     server->switchboard_.connect(*server->run_);
     if (options.data) options.data->attach(server->run_->world(), server->run_->scenario().cluster);
+    if (server->run_->scenario().came.outside->has_earlier_data)
+        if (const auto recovered = server->recover(); !recovered)
+            return std::unexpected(recovered.error());
     server->run_->run_until(core::Instant{0});
     if (!server->run_->boot_error().empty())
         return std::unexpected("the cluster was not up by time 0: " +
@@ -74,8 +86,49 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
     return server;
 }
 
+/// It stops just before time 0, when a scenario's fault may crash a broker that has started well.
+std::expected<void, std::string> Server::recover() {
+    run_->run_until(core::Instant{-1});
+    const std::vector<scenario::Broker>& brokers = run_->scenario().cluster.brokers;
+    for (std::size_t i = 0; i < brokers.size(); ++i)
+        if (!brokers[i].joins_later() && !run_->guests()->is_listening(i))
+            return std::unexpected(fmt::format(
+                "--data: {0} did not start. If its files are the cause, move the subfolder {0} "
+                "away; the next start restores its replicas from the other brokers",
+                brokers[i].id));
+    return {};
+}
+
+Outside Server::describe_outside(const ServerOptions& options) {
+    Outside outside{.advertised = endpoints(),
+                    .history_max = options.history_max,
+                    .authorizer_log = std::bind_front(&Gateway::note, gateway_.get())};
+    for (const ServedListener& listener : gateway_->listeners() | std::views::drop(1))
+        for (const ListenerPort& port : listener.ports)
+            outside.more_advertised.push_back(port.advertised);
+    if (!data_) return outside;
+    outside.history_max = options.history_max.value_or(INT64_MAX);
+    outside.has_earlier_data = data_->is_used();
+    outside.is_earlier_data_whole = data_->inspection().is_whole;
+    outside.ignores_file_name_case = data_->ignores_case();
+    return outside;
+}
+
+std::string Server::topic_id_at(core::trace::Name node, const std::string& topic) {
+    World& world = run_->world();
+    const auto* broker = process_of<core::Broker>(world, world.node(world.names().text(node)));
+    const core::TopicImage* known = broker != nullptr ? broker->image().find_topic(topic) : nullptr;
+    return known != nullptr ? core::to_string(known->id) : "";
+}
+
 void Server::on_event(const core::trace::Event& event) {
-    if (data_) gate_.on_event(event);
+    if (data_ && run_) {
+        gate_.on_event(event);
+        data_->on_event(event, run_->world().names(),
+                        [this](core::trace::Name node, const std::string& topic) {
+                            return topic_id_at(node, topic);
+                        });
+    }
     if (const auto* changed = std::get_if<core::trace::TxnChanged>(&event.payload)) {
         if (changed->state == core::trace::TxnState::ongoing)
             open_transactions_.insert(changed->transactional_id);
@@ -92,12 +145,7 @@ void Server::on_event(const core::trace::Event& event) {
 }
 
 std::string Server::bootstrap_servers() const {
-    std::string all;
-    for (const core::Endpoint& one : endpoints()) {
-        const std::string host = one.host.contains(':') ? '[' + one.host + ']' : one.host;
-        all += fmt::format("{}{}:{}", all.empty() ? "" : ",", host, one.port);
-    }
-    return all;
+    return gateway_->listeners().front().bootstrap_servers();
 }
 
 std::vector<std::string> Server::notes() {
@@ -113,6 +161,7 @@ core::Duration Server::behind() const {
 }
 
 bool Server::catch_up() {
+    time_.notice_suspend();
     const core::Instant now = time_.now();
     const auto deadline = RealTime::Clock::now() + work_max;
     do {

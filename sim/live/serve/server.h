@@ -28,6 +28,8 @@ struct ServerOptions {
     bool records = false;    ///< keeps the trace and what came, so that the run can be stored
     std::optional<std::int64_t> history_max = std::nullopt;  ///< see Outside
     std::shared_ptr<DataFolder> data = nullptr;              ///< pre: without `records`
+    /// Gets a sentence for each file of `data` that is restored or truncated.
+    std::function<void(const std::string&)> on_data_change = {};
 };
 
 class Server final : private core::trace::EventSink {
@@ -80,6 +82,9 @@ public:
 private:
     Server(std::unique_ptr<Gateway> gateway, double speed)
         : gateway_(std::move(gateway)), switchboard_(*gateway_), time_(speed) {}
+    Outside describe_outside(const ServerOptions& options);
+    std::expected<void, std::string> recover();
+    std::string topic_id_at(core::trace::Name node, const std::string& topic);
     void on_event(const core::trace::Event& event) override;
     /// Lets the world work up to the real time, and its answers leave. False: it is still behind.
     bool catch_up();

@@ -30,7 +30,8 @@ void Switchboard::route(const GuestInput& input) {
     run_->receive({.kind = GuestInput::Kind::open,
                    .link = input.link,
                    .program = *name,
-                   .broker = found->second.broker});
+                   .broker = found->second.broker,
+                   .listener = found->second.listener});
     if (const auto identity = found->second.identity) identify(input.link, *identity);
 }
 
@@ -71,7 +72,7 @@ bool Switchboard::release() {
 
 void Switchboard::pass(const GuestInput& input) {
     if (input.kind == GuestInput::Kind::open) {
-        links_[input.link] = {.broker = input.broker};
+        links_[input.link] = {.broker = input.broker, .listener = input.listener};
         GuestInput named = input;
         named.program = names_.open(input.link, input.program, input.broker);
         return run_->receive(named);

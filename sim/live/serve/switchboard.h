@@ -52,6 +52,7 @@ public:
 private:
     struct Link {
         std::size_t broker = 0;
+        std::size_t listener = 0;
         std::optional<std::int32_t> awaited = std::nullopt;  ///< a correlation ID
         std::optional<core::SharedBytes> own_response = std::nullopt;
         bool awaits_produce = false;  ///< which has no response with acks=0

@@ -20,13 +20,27 @@ SSL_CTX* referenced(SSL_CTX* context) {
     return context;
 }
 
+void verify_clients(SSL* connection, security::ClientAuth auth) {
+    using security::ClientAuth;
+    const int required = auth == ClientAuth::required ? SSL_VERIFY_FAIL_IF_NO_PEER_CERT : 0;
+    SSL_set_verify(connection,
+                   auth == ClientAuth::none ? SSL_VERIFY_NONE : SSL_VERIFY_PEER | required,
+                   nullptr);
+    // A resumed session is not verified again, so it must not come from a port that asks for less.
+    const auto session = static_cast<unsigned char>(auth);
+    SSL_set_session_id_context(connection, &session, 1);
+}
+
 }  // namespace
 
 struct TlsStream::Impl {
-    Impl(asio::ip::tcp::socket& socket, const security::Security& security)
+    Impl(asio::ip::tcp::socket& socket, const security::Security& security,
+         const security::PortRules& rules)
         : context(referenced(security.tls.get())),
           stream(socket, context),
-          protocol(security.protocol()) {}
+          protocol(rules.protocol()) {
+        if (rules.client_auth) verify_clients(stream.native_handle(), *rules.client_auth);
+    }
     asio::ssl::context context;
     asio::ssl::stream<asio::ip::tcp::socket&> stream;
     std::string protocol;
@@ -34,8 +48,9 @@ struct TlsStream::Impl {
     bool is_writing = false;
 };
 
-TlsStream::TlsStream(asio::ip::tcp::socket& socket, const security::Security& security)
-    : impl_(std::make_unique<Impl>(socket, security)) {}
+TlsStream::TlsStream(asio::ip::tcp::socket& socket, const security::Security& security,
+                     const security::PortRules& rules)
+    : impl_(std::make_unique<Impl>(socket, security, rules)) {}
 TlsStream::~TlsStream() = default;
 
 void TlsStream::handshake(std::function<void(bool, const std::string&)> done) {

@@ -16,8 +16,12 @@ class TlsStream {
 public:
     using Done = std::function<void(const boost::system::error_code&, std::size_t)>;
 
-    /// Both outlive it.
-    TlsStream(boost::asio::ip::tcp::socket& socket, const security::Security& security);
+    /// The memory of one, with OpenSSL's buffers.
+    static constexpr std::size_t memory_bytes = 192 << 10;
+
+    /// `socket` outlives it.
+    TlsStream(boost::asio::ip::tcp::socket& socket, const security::Security& security,
+              const security::PortRules& rules);
     ~TlsStream();
 
     /// After a failure, `why` is empty if the client has only probed the port.

@@ -4,6 +4,7 @@
 #include "core/metadata/metadata_image.h"
 #include "core/protocol/alter_user_scram_credentials.h"
 #include "core/protocol/message.h"
+#include "sim/live/security/base64.h"
 #include "sim/live/serve/server.h"
 #include "sim/run/process_of.h"
 
@@ -28,18 +29,50 @@ std::optional<security::Credential> find_user(Server& server, std::size_t broker
                                          core::as_text(stored->salt.view()), stored->iterations);
 }
 
+/// Text, as Kafka's tools create (ScramFormatter.secureRandomBytes). Some clients depend on that.
+std::string new_salt() { return security::to_base64(security::random_bytes(18)); }
+
+/// Like the requests for the users, it serves no client meanwhile.
+std::optional<core::ApiVersionsResponse> ask_for_versions(Server& server) {
+    constexpr std::int16_t version = 3;  // the first with features
+    Switchboard& board = server.switchboard();
+    for (std::size_t broker = 0; broker < server.endpoints().size(); ++broker) {
+        if (!server.run().guests()->is_listening(broker)) continue;
+        const GuestLink link = board.send_own(
+            broker, core::encode_request(
+                        {core::ApiKey::api_versions, version, 1, std::string(own_client_id)},
+                        core::ApiVersionsRequest{"brokerscope", "1"}));
+        for (int i = 0; i < 10'000 && board.awaits_response(link); ++i)
+            server.skip(core::milliseconds(1));
+        const auto frame = board.close_own(link);
+        if (!frame) continue;
+        if (auto response = core::decode_response<core::ApiVersionsResponse>(*frame, version))
+            return std::move(response->body);
+    }
+    return std::nullopt;
+}
+
 }  // namespace
+
+bool has_user(Server& server, const std::string& name) {
+    return find_user(server, 0, name, security::Scram::sha_256) ||
+           find_user(server, 0, name, security::Scram::sha_512);
+}
 
 std::expected<void, std::string> add_users(Server& server) {
     Gateway& gateway = server.gateway();
     const auto& passwords = gateway.options().security.passwords;
+    if (!has_port(gateway.listeners(), &security::PortRules::needs_sasl)) return {};
+    auto versions = ask_for_versions(server);
+    if (!versions)
+        return std::unexpected("no broker responds; one must be up when the server starts");
+    gateway.prepare_logins(std::bind_front(find_user, std::ref(server)), *std::move(versions));
     if (passwords.empty()) return {};
-    gateway.find_users_with(std::bind_front(find_user, std::ref(server)));
     // A request can change each user only once.
     for (const security::Scram mechanism : {security::Scram::sha_256, security::Scram::sha_512}) {
         core::AlterUserScramCredentialsRequest request;
         for (const auto& [user, password] : passwords) {
-            const std::string salt = security::random_bytes(16);
+            const std::string salt = new_salt();
             const std::string stored = gateway.vault().deposit(
                 mechanism, security::salt_password(mechanism, password, salt, scram_iterations));
             request.upsertions.push_back({user, std::to_underlying(mechanism), scram_iterations,

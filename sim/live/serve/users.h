@@ -12,4 +12,6 @@ class Server;
 /// --add-scram` does, and lets the gateway check logins against each broker's metadata.
 std::expected<void, std::string> add_users(Server& server);
 
+bool has_user(Server& server, const std::string& name);
+
 }  // namespace brokerscope::sim

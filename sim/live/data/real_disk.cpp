@@ -1,4 +1,4 @@
-#include "sim/live/serve/real_disk.h"
+#include "sim/live/data/real_disk.h"
 
 #include "core/base/assert.h"
 #include "sim/judge/trace/whole_file.h"
