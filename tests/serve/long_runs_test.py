@@ -1,8 +1,10 @@
 """A server that outgrows its history says what it still knows. Its clock survives a suspend."""
 
 import os
+import signal
 import socket
 import struct
+import subprocess
 import time
 from pathlib import Path
 
@@ -105,20 +107,16 @@ def test_records_are_accepted_after_a_suspend(serve, run):
 
 def test_no_session_expires_if_the_steady_clock_counts_a_suspend(serve, take):
     """It does on macOS and Windows."""
-    clock = Path("clock")
-    clock.write_text("-8h")
-    faked = {
-        "LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))),
-        "FAKETIME_TIMESTAMP_FILE": "clock",
-        "FAKETIME_NO_CACHE": "1",
-    }
+    source = Path(__file__).with_name("slept.c")
+    subprocess.run(["gcc", "-shared", "-fPIC", "-o", "slept.so", source], check=True)
+    faked = {"LD_PRELOAD": "./slept.so"}
     server = serve("--override", "group.initial.rebalance.delay.ms=0", env=os.environ | faked)
     server.ask(write="orders", records=["before"])
     consumer = Consumer(server.config | {"group.id": "billing", "auto.offset.reset": "earliest"})
     consumer.subscribe(["orders"])
     assert take(consumer, 1) == [b"before"]
-    Path("later").write_text("+0")
-    Path("later").replace(clock)
+    server.process.send_signal(signal.SIGUSR2)
+    time.sleep(0.2)
     send(server, 1)
     assert len(take(consumer, 1)) == 1
     with pytest.raises(AssertionError):
