@@ -141,7 +141,7 @@ AUTHORIZER = "authorizer.class.name=org.apache.kafka.metadata.authorizer.Standar
         (["authorizer.class.name=kafka.security.authorizer.AclAuthorizer"], "StandardAuthorizer"),
         ([AUTHORIZER, "allow.everyone.if.no.acl.found=no"], "allow.everyone"),
         ([AUTHORIZER, "super.users=admin"], "User:admin"),
-        (["allow.everyone.if.no.acl.found=false"], "add --acls"),
+        (["super.users=User:admin"], "add --acls"),
         (["listeners=SASL_SSL://127.0.0.1:0"], "--tls FOLDER and --user"),
         (["listeners=SASL_SLL://127.0.0.1:0"], "no security protocol"),
         (["listeners=A://127.0.0.1:0", "listener.security.protocol.map=A:SSL"], "--tls"),
@@ -174,6 +174,11 @@ def test_the_message_has_the_place_of_a_setting(run, tmp_path):
     file = scenario(tmp_path, "config:\n    listeners: SASL_SSL://127.0.0.1:0")
     text = run("serve", file, code=2)
     assert text.startswith("s.yaml:5:16: listeners: a listener with SASL_SSL needs --tls")
+
+
+def test_the_defaults_that_show_prints_are_accepted(run, tmp_path):
+    (tmp_path / "shown.yaml").write_text(run("show", "first-use", "-q"))
+    assert "bootstrap.servers=" in run("serve", "shown.yaml", "--for", "10s", "--speed", "1000")
 
 
 def test_an_included_file_gives_its_security_but_not_its_addresses(serve, run, tmp_path):

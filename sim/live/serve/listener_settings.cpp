@@ -66,6 +66,7 @@ bool asks_for_nothing(const PortSetting& setting) {
         {{"ssl.client.auth", "none"},
          {"ssl.principal.mapping.rules", "DEFAULT"},
          {"allow.everyone.if.no.acl.found", "true"},
+         {"allow.everyone.if.no.acl.found", "false"},  // the default, which `show` prints
          {"connections.max.reauth.ms", "0"},
          {"principal.builder.class",
           "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder"}});
