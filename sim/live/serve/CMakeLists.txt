@@ -5,6 +5,6 @@ brokerscope_library(sim/live/serve
             tls_stream.cpp users.cpp
     DEPENDS sim/run sim/session/inspect sim/tell/report sim/world/guest sim/judge/trace sim/scenario
             sim/scenario/config_files
-            core/producer core/protocol core/record core/trace core/base core/config sim/world/node
+            core/producer core/protocol core/record core/trace core/base core/config core/env
             core/metadata core/broker sim/live/data sim/live/security sim/platform
     LIBRARIES fmt::fmt Threads::Threads ssl crypto)
