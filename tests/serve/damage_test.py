@@ -95,6 +95,16 @@ def cases():
                 yield path.relative_to("intact"), how
 
 
+def check_repair(serve, case):
+    """It leaves a folder that works, and that needs no further repair."""
+    server = serve("cluster.yaml", *DATA, "--repair")
+    server.ask(write="orders", records=["more"])
+    server.kill()
+    server = serve(*DATA)
+    assert (server.values("orders")[-1], "brokerscope:" in server.output()) == ("more", False), case
+    server.kill()
+
+
 def check(serve, cluster, stop, count=None):
     create(serve, cluster, stop)
     draw = random.Random(os.environ.get("DAMAGE_SEED", "1"))
@@ -114,6 +124,8 @@ def check(serve, cluster, stop, count=None):
             is_right = refusal.code == 2 and (is_alone or name.name == "brokerscope.json")
             if not is_right or contents("data") != before:
                 failures.append(f"{case}: {refusal}")
+            if "has format" not in str(refusal):
+                check_repair(serve, case)
             continue
         is_torn = (cluster, stop, how) == ("one", "kill", "cut") and "although" in server.output()
         if served(server) != EXPECTED and not is_torn:
