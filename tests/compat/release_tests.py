@@ -16,8 +16,8 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 CORES = len(os.sched_getaffinity(0))
-# The trace tests take their events from this part of the benchmarks.
-EVENT_GENERATOR = "sim/bench/synthetic_run"
+# The trace tests take their events from this part of the benchmarks, whose folder has moved.
+EVENT_GENERATOR = "/bench/synthetic_run"
 PRECOMPILED = ["gmock/gmock.h", "gtest/gtest.h", "filesystem", "fstream", "fmt/format.h"]
 
 
@@ -40,7 +40,7 @@ def files_of(headers, tree, source):
         name = pending.pop()
         included = set(re.findall(r'^#include "(.*)"', (tree / name).read_text(), re.MULTILINE))
         included = {one if "/" in one else f"{os.path.dirname(name)}/{one}" for one in included}
-        own = {one for one in included if one.startswith(("tests/", EVENT_GENERATOR))}
+        own = {one for one in included if one.startswith("tests/") or EVENT_GENERATOR in one}
         if not included - own <= headers:
             return set()
         own |= {one[:-1] + "cpp" for one in own if (tree / (one[:-1] + "cpp")).exists()}
@@ -63,8 +63,8 @@ def programs_of(tree):
                     programs[name.replace("/", "_")] = usable
     print(f"{sum(map(len, programs.values()))} of {total} files use only promised headers")
     for sources in programs.values():
-        if any(f"{EVENT_GENERATOR}.h" in files_of(headers, tree, one) for one in sources):
-            sources.append(f"{EVENT_GENERATOR}.cpp")
+        needed = set().union(*(files_of(headers, tree, one) for one in sources))
+        sources += [one for one in needed if one.endswith(f"{EVENT_GENERATOR}.cpp")]
     return programs
 
 
@@ -101,6 +101,13 @@ rule link
 build common.h: include
 build common.h.gch: compile common.h
 """
+    # Since 0.3.0, CMake writes the source that tells the tests their folders.
+    common = []
+    if (template := tree / "tests/support/paths.cpp.in").exists():
+        text = template.read_text().replace("@PROJECT_SOURCE_DIR@", str(tree))
+        (tree / "paths.cpp").write_text(text.replace("@PROJECT_BINARY_DIR@", str(build)))
+        rules += "build paths.o: compile paths.cpp\n"
+        common.append("paths.o")
     for name, sources in programs.items():
         (tree / name).mkdir(exist_ok=True)
         gather = ["awk", "-v", "size=40", "-v", f"out={name}", "-f", ROOT / ".cmake/gather.awk"]
@@ -109,7 +116,8 @@ build common.h.gch: compile common.h
         for unit in units:
             rules += f"build {unit}.o: compile {unit}.cpp | common.h.gch\n"
             rules += "  more = -include common.h\n"
-        rules += f"build {name}/run: link {' '.join(f'{one}.o' for one in units)} | {archives}\n"
+        objects = " ".join([*(f"{one}.o" for one in units), *common])
+        rules += f"build {name}/run: link {objects} | {archives}\n"
     (tree / "build.ninja").write_text(rules)
     return subprocess.run(["ninja", "-k0", f"-j{CORES}"], cwd=tree, check=False).returncode == 0
 
@@ -167,7 +175,7 @@ def main():
     tree = build / "releases" / release
     tree.mkdir(parents=True, exist_ok=True)
     # Without the release's own sources, an include can only find today's.
-    for paths in ([".", ":!core", ":!sim", ":!gui"], [f"{EVENT_GENERATOR}.*"]):
+    for paths in ([".", ":!core", ":!sim", ":!gui"], [f"sim*{EVENT_GENERATOR}.*"]):
         files = subprocess.check_output(["git", "archive", release, "--", *paths], cwd=ROOT)
         subprocess.run(["tar", "-x"], input=files, cwd=tree, check=True)
     programs = programs_of(tree)
