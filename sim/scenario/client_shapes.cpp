@@ -118,8 +118,12 @@ constexpr Key threads_keys[] = {
     {"by", &by_shape, "record",
      "record: any thread takes any record; key or partition: one thread per key or partition"},
 };
-const Shape threads_shape{
-    .what = "threads", .scalar = Form::integer, .least = 1, .most = 1'000, .keys = threads_keys};
+const Shape threads_shape{.what = "threads",
+                          .scalar = Form::integer,
+                          .least = 1,
+                          .most = 1'000,
+                          .keys = threads_keys,
+                          .word_key = "count"};
 constexpr Key fails_keys[] = {
     {"record", &record_shape, {}, "the record that fails to process", true},
     {"until", &instant_shape, {}, "the time from which processing succeeds; default: never"},
@@ -161,9 +165,12 @@ constexpr Key commit_keys[] = {
      "contiguous: up to the first unfinished record; highest: past unfinished records"},
     {"rescan", &boolean_shape, "false",
      "with when: stored, process stored but unfinished records after a restart"},
+    {"epoch", &boolean_shape, "false",
+     "commit each offset with its leader epoch, so that a restart detects a truncation (KIP-320)"},
     {"on.refusal", &on_refusal_shape, "ignore", "what the application does when a commit fails"},
 };
-const Shape commit_shape{.what = "a commit", .words = when_words, .keys = commit_keys};
+const Shape commit_shape{
+    .what = "a commit", .words = when_words, .keys = commit_keys, .word_key = "when"};
 constexpr std::string_view inbox_words[] = {"none", "check-first", "insert-first"};
 const Shape inbox_shape{.what = "an inbox", .words = inbox_words};
 constexpr std::string_view unique_words[] = {"id"};

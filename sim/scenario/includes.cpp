@@ -8,6 +8,7 @@
 #include "sim/scenario/forms.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/setting_catalog.h"
+#include "sim/scenario/tool_output.h"
 #include "sim/scenario/yaml_text.h"
 
 #include <fmt/format.h>
@@ -413,7 +414,9 @@ std::optional<std::string> mistaken_config_file(std::string_view path, std::stri
     const std::string text = "\n" + decode_text(bytes).text;
     for (const std::string_view key : {"\nscenario", "\"scenario\"", "\ncluster:", "\nclients:"})
         if (text.contains(key)) return std::nullopt;
-    if (!files::parse_config_file(path, bytes)) return std::nullopt;
+    const bool is_audited = files::parse_config_file(path, bytes).has_value();
+    if (auto output = mistaken_tool_output(path, text, is_audited)) return output;
+    if (!is_audited) return std::nullopt;
     return fmt::format(
         "this is a Kafka configuration file, not a scenario; check it with `brokerscope audit {}`, "
         "or name it in a scenario's \"include\"",

@@ -11,7 +11,6 @@ namespace {
 
 /// A consumer group, or a consumer without one.
 struct Stage {
-    std::set<std::string> inputs;
     /// By input topic, then output topic: the client that emits there.
     std::map<std::string, std::map<std::string, std::string>> outputs;
 };
@@ -27,7 +26,6 @@ std::map<std::string, Stage> stages_of(const std::vector<Client>& clients) {
         for (const core::TopicPartition& partition : consumer.assign)
             inputs.push_back(partition.topic);
         for (const std::string& input : inputs) {
-            stage.inputs.insert(input);
             if (!consumer.process.emit.empty())
                 stage.outputs[input].emplace(consumer.process.emit, client.family);
         }
@@ -44,18 +42,10 @@ struct Rejoin {
 std::optional<Rejoin> find_rejoin(const std::map<std::string, Stage>& stages,
                                   const std::string& source) {
     std::set<std::string> topics{source};
-    std::set<std::string> readers;
-    std::vector<std::pair<std::string, std::string>> open{{source, ""}};  // topic, its emitter
+    std::vector<std::string> open{source};
     for (std::size_t next = 0; next < open.size(); ++next) {
-        const std::string topic = open[next].first;
+        const std::string topic = open[next];
         for (const auto& [name, stage] : stages) {
-            if (!stage.inputs.contains(topic)) continue;
-            if (!readers.insert(name).second)
-                return Rejoin{open[next].second,
-                              fmt::format("{} would receive each record of {} a second time, "
-                                          "through {}; this is not modeled yet, so give each of "
-                                          "its topics a separate group",
-                                          name, source, topic)};
             const auto outputs = stage.outputs.find(topic);
             if (outputs == stage.outputs.end()) continue;
             for (const auto& [output, client] : outputs->second) {
@@ -64,7 +54,7 @@ std::optional<Rejoin> find_rejoin(const std::map<std::string, Stage>& stages,
                                   fmt::format("each record of {} would reach {} a second time; "
                                               "this is not modeled yet, so emit to another topic",
                                               source, output)};
-                open.emplace_back(output, client);
+                open.push_back(output);
             }
         }
     }

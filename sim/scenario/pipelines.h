@@ -9,8 +9,8 @@
 namespace brokerscope::sim::scenario {
 
 /// The checks treat an emitted record as the record that it came from. They could not tell two
-/// results of one record from a duplicate, so a record may reach each topic and each consumer group
-/// on one path only. `view` is the scenario's `clients`.
+/// results of one record from a duplicate, so a record may reach each topic on one path only.
+/// `view` is the scenario's `clients`.
 void check_pipelines(const ShapedValue& view, const std::vector<Client>& clients,
                      Diagnostics& diagnostics);
 

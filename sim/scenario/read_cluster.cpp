@@ -4,6 +4,7 @@
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/scalar_source.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/shown_defaults.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
@@ -101,7 +102,7 @@ public:
 private:
     void settings(const ShapedValue& view) {
         Settings shared = read_settings(view["config"], core::ConfigRole::broker);
-        if (brokers_at_boot(view["brokers"]) < 3 && lists_the_defaults(shared))
+        if (brokers_at_boot(view["brokers"]) < 3 && is_output_of_an_earlier_show(shared))
             std::erase_if(shared, [](const auto& setting) {
                 return setting.second == "3" &&
                        std::ranges::count(internal_replication_factors, setting.first) > 0;

@@ -72,6 +72,7 @@ Commit read_commit(const ShapedValue& view) {
     commit.last = view["offset"].text() == "last";
     commit.highest = view["upto"].text() == "highest";
     commit.rescan = view["rescan"].boolean();
+    commit.has_epoch = view["epoch"].boolean();
     using OnRefusal = Commit::OnRefusal;
     commit.on_refusal = read_word<OnRefusal>(
         view["on.refusal"], {{"retry", OnRefusal::retry}, {"stop", OnRefusal::stop}},
@@ -156,11 +157,12 @@ void check_group(const ShapedValue& view, const ConsumerSpec& consumer, Diagnost
             "with \"commit: with-output\", the start offset comes from the sink; remove \"seek\"");
     if (rule.rescan && rule.when != When::stored)
         add(commit, "\"rescan\" requires \"when: stored\"");
-    if (rule.on_refusal != Commit::OnRefusal::ignore && rule.when != When::after &&
-        rule.when != When::before && rule.when != When::stored)
-        add(commit,
-            "\"on.refusal\" requires commits by the application: set \"when\" to after, before or "
-            "stored");
+    const bool is_manual =
+        rule.when == When::after || rule.when == When::before || rule.when == When::stored;
+    if (!is_manual && (rule.has_epoch || rule.on_refusal != Commit::OnRefusal::ignore))
+        add(commit, fmt::format("\"{}\" requires commits by the application: set \"when\" to "
+                                "after, before or stored",
+                                rule.has_epoch ? "epoch" : "on.refusal"));
     if (consumer.process.sink)
         add(view["process"]["emit"],
             "\"emit\" together with a \"sink\" is not modeled yet; remove one of them");

@@ -88,7 +88,8 @@ private:
             const std::string_view check = check_name(one);
             const bool is_named = std::ranges::find(expect_.checks, check, &Expectation::name) !=
                                   expect_.checks.end();
-            if (!is_named) expect_.checks.push_back({std::string(check), "", Comparison{}});
+            if (!is_named)
+                expect_.checks.push_back({.name = std::string(check), .is_implied = true});
         }
     }
 

@@ -1,7 +1,6 @@
 #include "sim/scenario/role_settings.h"
 
 #include "core/base/assert.h"
-#include "core/config/config_table.h"
 #include "sim/scenario/forms.h"
 
 #include <algorithm>
@@ -50,16 +49,6 @@ const Settings& settings_deciding(const Cluster& cluster, std::string_view name)
     };
     return controller_settings(cluster,
                                *std::ranges::min_element(cluster.controllers, {}, strength));
-}
-
-bool lists_the_defaults(const Settings& config) {
-    // Every release prints more than this, and a server.properties repeats far fewer.
-    constexpr std::ptrdiff_t many = 50;
-    return std::ranges::count_if(config, [](const auto& setting) {
-               const core::ConfigKey* key =
-                   core::find_config(core::ConfigRole::broker, setting.first);
-               return key != nullptr && key->default_text == setting.second;
-           }) >= many;
 }
 
 }  // namespace brokerscope::sim::scenario

@@ -24,8 +24,4 @@ const Settings& settings_deciding(const Cluster& cluster, std::string_view name)
 inline constexpr std::array<std::string_view, 2> internal_replication_factors{
     "offsets.topic.replication.factor", "transaction.state.log.replication.factor"};
 
-/// Whether `config` spells out the defaults, as the output of `show` does. A default in such a list
-/// is not an explicit value.
-bool lists_the_defaults(const Settings& config);
-
 }  // namespace brokerscope::sim::scenario

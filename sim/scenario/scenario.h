@@ -151,6 +151,7 @@ struct Commit {
     /// What the application does when the coordinator rejects a commit.
     enum class OnRefusal : std::uint8_t { ignore, retry, stop };
     OnRefusal on_refusal = OnRefusal::ignore;
+    bool has_epoch = false;  ///< each offset carries the leader epoch of the record before it
     friend bool operator==(const Commit&, const Commit&) = default;
 };
 
@@ -250,6 +251,7 @@ struct Expectation {
     std::string name;
     std::string scope;
     Comparison must;
+    bool is_implied = false;  ///< not written, but part of a named guarantee
     friend bool operator==(const Expectation&, const Expectation&) = default;
 };
 

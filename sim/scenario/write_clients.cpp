@@ -55,6 +55,7 @@ std::string write_commit(const Commit& commit) {
     map.add("async", truth(commit.async)).add("offset", commit.last ? "last" : "next");
     map.add("upto", commit.highest ? "highest" : "contiguous");
     map.add("rescan", truth(commit.rescan));
+    if (commit.has_epoch) map.add("epoch", "true");
     if (commit.on_refusal != Commit::OnRefusal::ignore)
         map.add("on.refusal", commit.on_refusal == Commit::OnRefusal::retry ? "retry" : "stop");
     return map.text();

@@ -5,6 +5,7 @@
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/share_groups.h"
+#include "sim/scenario/shown_defaults.h"
 #include "sim/scenario/transactions.h"
 #include "sim/scenario/writer_parts.h"
 #include "sim/scenario/yaml_text.h"
@@ -84,6 +85,9 @@ private:
         std::erase_if(all, [&](const auto& setting) {
             const std::string& name = setting.first;
             if (own.contains(name)) return false;
+            // These defaults are lowered, so they would be wrong as explicit values.
+            if (std::ranges::count(internal_replication_factors, name) > 0)
+                return scenario_.cluster.initial_brokers() < 3;
             if (core::is_share_setting(name)) return !shares || name.contains(".state.topic.");
             return key == "share-consumer" && std::ranges::count(not_for_share_consumers, name) > 0;
         });
@@ -169,9 +173,9 @@ private:
         std::erase_if(shared, [&](const auto& setting) {
             return std::ranges::count(of_controllers, setting) == 0;
         });
-        // Among all the defaults, an explicit 3 would be read back as one of them.
+        // Among all the defaults, an explicit 3 would look like the output of an earlier release.
         if (cluster.initial_brokers() < 3 &&
-            (options_.configuration_defaults || lists_the_defaults(shared)))
+            (options_.configuration_defaults || is_output_of_an_earlier_show(shared)))
             std::erase_if(shared, [](const auto& setting) {
                 return setting.second == "3" &&
                        std::ranges::count(internal_replication_factors, setting.first) > 0;
@@ -359,7 +363,11 @@ private:
         const Expect& expect = scenario_.expect;
         line(0, "expect", "");
         const std::size_t before = out_.size();
-        figures(expect.checks, 2);
+        std::vector<Expectation> written = expect.checks;
+        std::erase_if(written, [&](const Expectation& one) {
+            return one.is_implied && !expect.guarantees.empty();
+        });
+        figures(written, 2);
         figures(expect.counts, 2);
         if (!expect.guarantees.empty()) line(2, "guarantee", write_words(expect.guarantees));
         if (!expect.metrics.empty()) line(2, "metrics", "");

@@ -3,8 +3,14 @@
 namespace brokerscope::sim {
 
 void Committer::on_polled(const core::TopicPartition& partition, core::Offset from,
-                          std::int32_t count) {
+                          std::int32_t count, core::LeaderEpoch epoch) {
     progress_[partition].poll(from, count);
+    if (rule_.has_epoch) {
+        // After a truncation, the offsets from here on hold other records.
+        auto& epochs = epochs_[partition];
+        epochs.erase(epochs.lower_bound(from), epochs.end());
+        if (epochs.empty() || epochs.rbegin()->second != epoch) epochs[from] = epoch;
+    }
     // After a truncation, a poll can end where the last commit did. It still needs its own commit.
     if (rule_.when == scenario::Commit::When::before) told_[partition] = core::Offset{-1};
 }
@@ -44,6 +50,7 @@ void Committer::forget(const core::PartitionList& partitions) {
     for (const core::TopicPartition& partition : partitions) {
         progress_.erase(partition);
         told_.erase(partition);
+        epochs_.erase(partition);
     }
 }
 
@@ -60,6 +67,10 @@ core::Offsets Committer::news() const {
         const auto told = told_.find(partition);
         if (told == told_.end() ? next == progress.began() : told->second == next) continue;
         offsets[partition].offset = next;
+        if (const auto epochs = epochs_.find(partition); epochs != epochs_.end())
+            if (const auto after = epochs->second.lower_bound(next);
+                after != epochs->second.begin())
+                offsets[partition].leader_epoch = std::prev(after)->second;
     }
     return offsets;
 }

@@ -21,7 +21,8 @@ public:
     Committer(core::Consumer& consumer, const scenario::Commit& rule)
         : consumer_(consumer), rule_(rule) {}
 
-    void on_polled(const core::TopicPartition& partition, core::Offset from, std::int32_t count);
+    void on_polled(const core::TopicPartition& partition, core::Offset from, std::int32_t count,
+                   core::LeaderEpoch epoch = core::no_leader_epoch);
     /// A record is done with. True: a commit is due (`every`).
     bool on_finished(const core::TopicPartition& partition, core::Offset offset);
     /// Where the next reader would begin, if this record were done now too.
@@ -57,6 +58,8 @@ private:
     const scenario::Commit& rule_;
     std::map<core::TopicPartition, Progress> progress_;
     std::map<core::TopicPartition, core::Offset> told_;  ///< asked to be stored, and not refused
+    /// By the offset from which each applies. Kept only if commits carry an epoch.
+    std::map<core::TopicPartition, std::map<core::Offset, core::LeaderEpoch>> epochs_;
     std::function<void(core::ErrorCode)> on_failure_;
     std::deque<core::OnCommitted> waiting_;  ///< synchronous commits that have not started
     bool is_blocked_ = false;

@@ -257,7 +257,7 @@ void ConsumingApplication::take(const core::PolledRecords& polled) {
         });
         ASSERT(read.has_value(), "a batch that the consumer accepted cannot be read");
     }
-    if (in_group_) committer_->on_polled(polled.partition, range.offset, range.count);
+    if (in_group_) committer_->on_polled(polled.partition, range.offset, range.count, range.epoch);
     const core::TopicPartition& place = *places_.insert(polled.partition).first;
     for (std::int32_t i = 0; i < range.count; ++i) {
         Job job{.partition = partition, .place = &place, .offset = range.offset + i};

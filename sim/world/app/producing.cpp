@@ -17,7 +17,7 @@ public:
         : application_(application),
           spec_(spec),
           index_(index),
-          maker_(spec, seed, application.env_.name() + "/send/" + std::to_string(index)),
+          maker_(spec, seed, RecordMaker::name_for(application.env_.name(), index)),
           timer_(application.env_.clock(), [this] { on_time(); }),
           resend_timer_(application.env_.clock(), [this] { application_.pump_resends(); }) {}
 

@@ -16,6 +16,11 @@ public:
     /// size.
     RecordMaker(const scenario::Send& entry, std::uint64_t seed, std::string_view name);
 
+    /// That `name`, for an entry of a client by its index.
+    static std::string name_for(const std::string& client, std::uint32_t entry) {
+        return client + "/send/" + std::to_string(entry);
+    }
+
     struct Made {
         std::optional<core::BytesView> key;
         std::optional<core::BytesView> value;

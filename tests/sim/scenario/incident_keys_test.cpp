@@ -53,8 +53,6 @@ TEST(IncidentKeys, reject_what_cannot_run) {
         {"clients.stream.process.emit=d", "there is no topic \"d\""},
         {"clients.stream.process.emit=a", "would reach a a second time"},
         {"clients.last.process.emit=a", "would reach a a second time"},
-        {"clients.last.subscribe=[a, b]",
-         "group last would receive each record of a a second time"},
         {"clients.stream.process.sink={sqlite: t}", "together with a \"sink\""},
         {"clients.stream.send={topic: c}", "use two clients"},
         {"clients.stream.producer={acks: 1, enable.idempotence: true}", "requires acks=all"},
