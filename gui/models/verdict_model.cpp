@@ -167,9 +167,10 @@ void VerdictModel::addGuarantee(const sim::GuaranteeRow& guarantee, const sim::A
 QString VerdictModel::account() const {
     if (!showsResults(workspace_)) return {};
     constexpr std::size_t lines_max = 3;
+    const sim::Report& report = workspace_.recording().report();
     QStringList lines;
-    for (const std::string& line : sim::account_lines(workspace_.recording().report().account,
-                                                      workspace_.language(), lines_max))
+    for (const std::string& line :
+         sim::account_lines(report.account, report.effects, workspace_.language(), lines_max))
         lines.push_back(toQt(line));
     return lines.join(u'\n');
 }

@@ -119,11 +119,21 @@ Position Comparison::position() {
     return {behind == 0 ? trace::no_event : reader.at(behind - 1).id, time};
 }
 
-std::vector<sim::Difference> Comparison::differences() {
+std::vector<sim::RecordDifference> Comparison::differences() {
     if (!comparing() || !workspace_.isOpen()) return {};
-    Playback& playback = *workspace_.playback();
-    return sim::differences_of(sim::fates_of(playback.view(), workspace_.recording().index()),
-                               sim::fates_of(camera_->at(position().time).view, second_->index()));
+    const auto listed = [](const sim::Recording& run) {
+        return sim::RunRecords{run.records(), run.report().account, run.names()};
+    };
+    // Before the first event, `no_event` would mean the end. At the end, it should.
+    const auto moment = [](const sim::Recording& run, Position at) {
+        return at.time >= run.end()          ? trace::no_event
+               : at.event == trace::no_event ? trace::EventId{0}
+                                             : at.event;
+    };
+    const sim::Recording& first = workspace_.recording();
+    return sim::differences_between(listed(first), moment(first, workspace_.playback()->position()),
+                                    listed(*second_), moment(*second_, position()),
+                                    workspace_.language());
 }
 
 std::optional<core::Instant> Comparison::firstDifference() {

@@ -4,7 +4,7 @@
 // Both are read only up to the cursor, so that a comparison tells nothing that is still to come.
 
 #include "gui/engine/workspace.h"
-#include "sim/judge/view/fates.h"
+#include "sim/tell/report/record_list_text.h"
 #include "sim/tell/scene/camera.h"
 
 #include <QObject>
@@ -38,7 +38,7 @@ public:
     /// ended.
     Position position();
     /// Records whose fate differs now.
-    std::vector<sim::Difference> differences();
+    std::vector<sim::RecordDifference> differences();
     /// The instant of the first notable event that only one of them has; only if it is past.
     std::optional<core::Instant> firstDifference();
 

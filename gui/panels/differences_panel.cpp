@@ -59,7 +59,7 @@ void DifferencesPanel::showEvent(QShowEvent* event) {
 
 void DifferencesPanel::refresh() {
     if (!comparison_.comparing() || !isVisibleTo(window())) return;
-    const std::vector<sim::Difference> rows = comparison_.differences();
+    const std::vector<sim::RecordDifference> rows = comparison_.differences();
     const auto first = comparison_.firstDifference();
     sentence_->setText(
         rows.empty()
@@ -77,13 +77,12 @@ void DifferencesPanel::refresh() {
     table_->setRowCount(static_cast<int>(rows.size()));
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const int row = static_cast<int>(i);
-        const QString cells[] = {toQt(rows[i].record), textOf(rows[i].first),
-                                 textOf(rows[i].second)};
+        const QString cells[] = {toQt(rows[i].record), toQt(rows[i].first), toQt(rows[i].second)};
         for (int column = 0; column < 3; ++column)
             table_->setItem(row, column, new QTableWidgetItem(cells[column]));
     }
     const QString wide = workspace_.say(
-        {"2 times in the log, charge ×2, refund ×2", "日志中 2 份，charge ×2，refund ×2"});
+        {"charged more than once, twice in the log", "billing：重复处理，日志中有两份"});
     fitTable(*table_, {u"billing/1000"_s, wide});
     table_->setVisible(!rows.empty());
     head_->setDirection(rows.empty() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
@@ -98,19 +97,6 @@ int DifferencesPanel::neededHeight() const {
     const int frame = table_->horizontalHeader()->sizeHint().height() + grid / 2 +
                       (bar->isVisible() ? bar->height() : 0);
     return std::max(head, frame + std::min(table_->rowCount(), rows_max) * table_->rowHeight(0));
-}
-
-QString DifferencesPanel::textOf(const sim::Fate& fate) const {
-    QString text;
-    if (fate.copies == 0)
-        text = workspace_.say({"not in the log", "不在日志中"});
-    else if (fate.copies == 1)
-        text = workspace_.say({"once in the log", "日志中 1 份"});
-    else
-        text = workspace_.say({"%1 times in the log", "日志中 %1 份"}).arg(fate.copies);
-    for (const auto& [effect, times] : fate.effects)
-        text += workspace_.say({", ", "，"}) + toQt(effect) + u" ×%1"_s.arg(times);
-    return text;
 }
 
 }  // namespace brokerscope::gui

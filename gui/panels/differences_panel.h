@@ -30,7 +30,6 @@ protected:
 
 private:
     void refresh();
-    QString textOf(const sim::Fate& fate) const;
 
     Workspace& workspace_;
     Comparison& comparison_;

@@ -128,31 +128,10 @@ TimelinePanel::Seen& TimelinePanel::noteCursor() {
     return seen;
 }
 
-/// Checks that do not hold, at what shows it.
-std::vector<sim::scene::TimelineMark> TimelinePanel::violations() {
-    std::vector<sim::scene::TimelineMark> marks;
-    sim::TraceReader& reader = workspace_.playback()->reader();
-    for (const sim::CheckRow& row : workspace_.recording().report().checks) {
-        if (row.holds) continue;
-        for (const sim::CheckRow::Seen& witness : row.witnesses) {
-            if (!witness.event) continue;
-            const auto place = reader.resolve(trace::EventId{*witness.event}, {});
-            if (!place) continue;
-            const trace::Event& event = reader.at(*place);
-            marks.push_back({.event = event.id,
-                             .time = event.time,
-                             .kind = sim::scene::MarkKind::violation,
-                             .word = row.name});
-        }
-    }
-    return marks;
-}
-
 sim::scene::TimelineState TimelinePanel::state() {
     Seen& seen = noteCursor();
     sim::scene::TimelineState state = seen.all->timeline(
         *workspace_.playback(), acting_ ? sim::Future::faults : sim::Future::hidden, seen.reached);
-    if (showsResults(workspace_)) std::ranges::move(violations(), std::back_inserter(state.marks));
     seen.marks = state.marks;
     if (rows() == 1) return state;
     const core::Instant reached = state.horizon;

@@ -41,7 +41,6 @@ private:
     void listBranches();
     void press(const QString& entity, QPointF place);
     Seen& noteCursor();
-    std::vector<sim::scene::TimelineMark> violations();
     sim::scene::TimelineState state();
     sim::scene::DrawList picture(sim::scene::Size size);
 

@@ -42,7 +42,7 @@ clients:
     instances: 0
     consumer: {group.id: tablet, auto.offset.reset: earliest}
     subscribe: rooms
-    process: {takes: 1ms, effect: show, commit: after}
+    process: {takes: 1ms, effect: list, commit: after}
 faults:
   - {at: 2.5s, do: {scale: {client: tablet, instances: 1}}}
 expect: {acked: 13, polled: 19, lost-acked: 0, lost-delivery: 0, poll-skip: 0, reaches: [records.compacted]}

@@ -74,7 +74,7 @@ lesson:
         en: "To the new partition: the key's hash is now taken modulo 3, not 2. That partition's consumer was idle and has already processed them."
         zh: 去了新分区：哈希现在对 3 取余，不再是 2。它的消费者正闲着，已经做完了。
     - say:
-        en: "Orders 2 and 3 finish only now. {count(order-key)} pairs of this customer's orders were processed out of order."
+        en: "Orders 2 and 3 finish only now. {count(order-key)} pairs of this customer's orders were swapped."
         zh: 订单 2 和 3 这时才做完。这位顾客有 {count(order-key)} 对订单的顺序颠倒了。
       until: end
       pace: express

@@ -442,7 +442,7 @@ std::vector<core::Endpoint> broker_endpoints(const scenario::Scenario& scenario)
 }
 
 std::vector<ScopeRule> scope_rules(const scenario::Scenario& scenario, trace::NameTable& names) {
-    return rules_of_consumers(scenario, names, {});
+    return rules_of_consumers(scenario, names, {}).present;
 }
 
 namespace {
@@ -465,10 +465,11 @@ Judgement judgement_of(const scenario::Scenario& scenario, trace::NameTable& nam
     std::set<trace::Name> started;
     for (const auto& start : invariants.circumstances().incidents.first_starts)
         started.insert(start.first);
+    ConsumerRules consumers = rules_of_consumers(scenario, names, started);
     Judgement judgement{
         .history = history,
         .names = names,
-        .scopes = rules_of_consumers(scenario, names, started),
+        .scopes = std::move(consumers.present),
         .tables = table_rules(scenario, names),
         .divergences = invariants.divergences(),
         .held_back = invariants.held_back(),
@@ -476,7 +477,8 @@ Judgement judgement_of(const scenario::Scenario& scenario, trace::NameTable& nam
         .compacted = invariants.compacted(),
         .deleted = invariants.deleted(),
         .logs = history.transactions().is_used() ? invariants.logs() : std::vector<Unread>{},
-        .expects_transactions = scenario::expects_transactions(scenario)};
+        .expects_transactions = scenario::expects_transactions(scenario),
+        .absent = std::move(consumers.absent)};
     for (const scenario::Expectation& check : scenario.expect.checks)
         judgement.expected.insert(check.name);
     for (const scenario::Client& client : scenario.clients)

@@ -73,24 +73,19 @@ std::vector<ScopeRule> parts_for(const scenario::Scenario& scenario, trace::Name
     return parts;
 }
 
-}  // namespace
+std::string reader_of(const GroupMember& member) {
+    const std::string group = member.consumer->group();
+    return group.empty() ? member.client->id : group;
+}
 
-std::vector<ScopeRule> rules_of_consumers(const scenario::Scenario& scenario,
-                                          trace::NameTable& names,
-                                          const std::set<trace::Name>& started) {
+std::vector<ScopeRule> rules_for(const scenario::Scenario& scenario, trace::NameTable& names,
+                                 const GroupMembers& consumers) {
     std::vector<GroupMembers> groups;
     std::map<std::string, std::size_t> places;
-    for (const scenario::Client& client : scenario.clients) {
-        if (!client.consumer) continue;
-        const trace::Name* node = names.find(client.id);
-        if (client.dormant && !client.is_real() && (node == nullptr || !started.contains(*node)) &&
-            !is_scaled_up(scenario, client))
-            continue;
-        const std::string group = client.consumer->group();
-        const auto [place, is_new] =
-            places.try_emplace(group.empty() ? client.id : group, groups.size());
+    for (const GroupMember& member : consumers) {
+        const auto [place, is_new] = places.try_emplace(reader_of(member), groups.size());
         if (is_new) groups.emplace_back();
-        groups[place->second].push_back({&client, &*client.consumer});
+        groups[place->second].push_back(member);
     }
     std::vector<ScopeRule> rules;
     for (const GroupMembers& members : groups) {
@@ -98,6 +93,30 @@ std::vector<ScopeRule> rules_of_consumers(const scenario::Scenario& scenario,
         rules.back().parts = parts_for(scenario, names, members);
     }
     return rules;
+}
+
+}  // namespace
+
+ConsumerRules rules_of_consumers(const scenario::Scenario& scenario, trace::NameTable& names,
+                                 const std::set<trace::Name>& started) {
+    GroupMembers present, absent;
+    std::set<std::string> readers, families;
+    for (const scenario::Client& client : scenario.clients) {
+        if (!client.consumer) continue;
+        const trace::Name* node = names.find(client.id);
+        if (client.dormant && !client.is_real() && (node == nullptr || !started.contains(*node)) &&
+            !is_scaled_up(scenario, client)) {
+            absent.push_back({&client, &*client.consumer});
+            continue;
+        }
+        present.push_back({&client, &*client.consumer});
+        readers.insert(reader_of(present.back()));
+        families.insert(client.family);
+    }
+    std::erase_if(absent, [&](const GroupMember& member) {
+        return readers.contains(reader_of(member)) || families.contains(member.client->family);
+    });
+    return {rules_for(scenario, names, present), rules_for(scenario, names, absent)};
 }
 
 }  // namespace brokerscope::sim

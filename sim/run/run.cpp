@@ -9,6 +9,7 @@
 #include "sim/run/convergence.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/process_of.h"
+#include "sim/run/record_contents.h"
 #include "sim/run/topic_ids.h"
 #include "sim/world/app/auditor.h"
 
@@ -498,7 +499,15 @@ MetricValues Run::figures() {
     return values;
 }
 
-Report Run::report() {
+Report Run::report() { return judge(nullptr); }
+
+Report Run::report(RecordList& list) { return judge(&list); }
+
+std::function<RecordContent(RecordId)> Run::record_contents() {
+    return RecordContents(scenario_, memories_, world_.names());
+}
+
+Report Run::judge(RecordList* list) {
     if (has_ended()) run_others({});
     const scenario::Scenario whole = judged_scenario();
     const ClientHistory& history = observers_.history();
@@ -517,8 +526,9 @@ Report Run::report() {
     judgement.allow = [&](Check check, const std::string& scope, const Witness& witness) {
         return allowances.of(check, scope, witness);
     };
-    auto [checks, account] = check_and_account(
-        whole, judgement, invariants.circumstances().incidents, injector_->ledger());
+    // A server that only counts has no account, since its history ends early.
+    auto [checks, account, effects] = check_and_account(
+        judgement, allowances.run(), injector_->ledger(), only_counts() ? nullptr : list);
     Report report = make_report(
         whole,
         {.history = history,
@@ -536,7 +546,8 @@ Report Run::report() {
          .reached_duration = reached_duration_,
          .incomplete = !is_whole || is_given_up_ || (expects_programs() && !scenario_.came.outside),
          .allowances = &allowances,
-         .account = std::move(account)});
+         .account = std::move(account),
+         .effects = std::move(effects)});
     report.rare_states = observers_.rare_states().reached();
     if (only_counts())
         extend_by_counts(report, whole, *counts_, world_.names(), why_only_counts_, has_ended());

@@ -35,6 +35,8 @@
 namespace brokerscope::sim {
 
 class RecordCounts;
+class RecordList;
+struct RecordContent;
 
 struct RunOptions {
     bool record = true;       ///< false: no trace and no hash (benchmarks compare)
@@ -136,6 +138,10 @@ public:
     /// The verdict on what happened so far; `incomplete` if the run has not ended. Runs the
     /// variants that the scenario compares it with, if `finish` has not.
     Report report();
+    /// The same, and lists every record. The harms in `list` have no times yet.
+    Report report(RecordList& list);
+    /// Gives the key and value of a business record. Valid as long as this run.
+    std::function<RecordContent(RecordId)> record_contents();
     /// The figures of the report that no event tells (docs/reference/trace.md). Pre: the checks
     /// run.
     MetricValues untraced_figures();
@@ -146,6 +152,7 @@ public:
 
 private:
     void on_event(const trace::Event& event) override;
+    Report judge(RecordList* list);
     void run_others(const std::function<bool()>& go_on);
     std::vector<OuterAct> outer_acts();
     void set_rules();

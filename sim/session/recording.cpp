@@ -5,7 +5,6 @@
 #include "sim/session/action_time.h"
 #include "sim/session/journal.h"
 #include "sim/session/replay.h"
-#include "sim/session/run_harm.h"
 #include "sim/session/served_run.h"
 #include "sim/session/session.h"
 #include "sim/session/stored_run.h"
@@ -82,7 +81,7 @@ Recording::Recording(std::unique_ptr<Session> ended)
     : session_(std::move(ended)),
       complaint_(session_->complaint()),
       store_(&session_->run().recorder().store()),
-      report_(session_->report()) {
+      report_(session_->run().report(records_)) {
     session_->run().recorder().finish();
     read();
 }
@@ -90,7 +89,7 @@ Recording::Recording(std::unique_ptr<Session> ended)
 Recording::Recording(StoredRun stored)
     : stored_(std::make_unique<StoredRun>(std::move(stored))),
       store_(stored_->trace.store.get()),
-      report_(judge(*stored_)) {
+      report_(judge(*stored_, &records_)) {
     if (const auto& damage = stored_->trace.damage)
         notice_ = fmt::format(
             "the trace is damaged at byte {} ({}). Only the events before that point are shown, so "
@@ -106,8 +105,11 @@ void Recording::read() {
     index_ = std::make_unique<TraceIndex>(reader);
     graph_ = std::make_unique<CausalGraph>(*index_);
     flights_ = Flights(reader);
-    harms_ = harms_of(scenario(), report_, reader);
-    if (reader.size() > 0) end_ = reader.at(reader.size() - 1).time;
+    if (reader.size() == 0) return;
+    end_ = reader.at(reader.size() - 1).time;
+    records_.date_harms(reader.at(reader.size() - 1).id, [&](trace::EventId event) {
+        return reader.at(reader.lower_bound(event)).time;
+    });
 }
 
 Recording::~Recording() = default;

@@ -6,11 +6,11 @@
 // at as it is; only an act in it needs a new run, which may come out another way than the stored
 // one.
 
+#include "sim/judge/account/record_list.h"
 #include "sim/judge/trace/causal_graph.h"
 #include "sim/judge/trace/trace_file.h"
 #include "sim/judge/trace/trace_index.h"
 #include "sim/judge/view/flights.h"
-#include "sim/judge/view/harm.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/report/report_text.h"
 
@@ -60,9 +60,9 @@ public:
     const TraceIndex& index() const { return *index_; }
     const CausalGraph& graph() const { return *graph_; }
     const Flights& flights() const { return flights_; }
-    /// In the order in which it happened. Empty if the report found no loss, duplicate or
-    /// reordering.
-    std::span<const Harm> harms() const { return harms_; }
+    /// What happened to each record. Its rows refer to the account of `report`.
+    const RecordList& records() const { return records_; }
+    std::span<const Harm> harms() const { return records_.harms(); }
     const Report& report() const { return report_; }
     std::uint64_t hash() const { return report_.trace_hash; }
     /// Of its last entry.
@@ -94,7 +94,7 @@ private:
     std::unique_ptr<TraceIndex> index_;
     std::unique_ptr<CausalGraph> graph_;
     Flights flights_;
-    std::vector<Harm> harms_;
+    RecordList records_;
     Report report_;
     core::Instant end_;
 };

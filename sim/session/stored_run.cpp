@@ -122,7 +122,7 @@ public:
     }
 
     void on_event(const trace::Event& event);
-    Report report(const LoadedTrace& trace);
+    Report report(const LoadedTrace& trace, RecordList* list);
 
 private:
     trace::Event in_the_story(const trace::Event& event) const;
@@ -189,7 +189,7 @@ void Judge::enter(const trace::Event& event, trace::Phase phase) {
     phase_ = phase;
 }
 
-Report Judge::report(const LoadedTrace& trace) {
+Report Judge::report(const LoadedTrace& trace, RecordList* list) {
     const bool has_ended = phase_ == trace::Phase::ended;
     if (has_ended) read_disk_faults(trace.header, last_, now_, invariants_);
     std::vector<FaultRow> faults = ledger_.rows();
@@ -219,8 +219,7 @@ Report Judge::report(const LoadedTrace& trace) {
     judgement.allow = [&](Check check, const std::string& scope, const Witness& witness) {
         return allowances.of(check, scope, witness);
     };
-    auto [checks, account] =
-        check_and_account(scenario_, judgement, invariants_.circumstances().incidents, faults);
+    auto [checks, account, effects] = check_and_account(judgement, allowances.run(), faults, list);
     return make_report(scenario_, {.history = history_,
                                    .invariants = invariants_,
                                    .names = names_,
@@ -236,7 +235,8 @@ Report Judge::report(const LoadedTrace& trace) {
                                    .reached_duration = reached_duration_,
                                    .incomplete = !has_ended,
                                    .allowances = &allowances,
-                                   .account = std::move(account)});
+                                   .account = std::move(account),
+                                   .effects = std::move(effects)});
 }
 
 }  // namespace
@@ -300,7 +300,9 @@ std::expected<StoredRun, std::string> open_run(const std::string& path) {
     return StoredRun{std::move(*trace), std::move(*scenario)};
 }
 
-Report judge(const StoredRun& stored) {
+Report judge(const StoredRun& stored) { return judge(stored, nullptr); }
+
+Report judge(const StoredRun& stored, RecordList* list) {
     const scenario::Scenario whole = with_acts(stored.scenario);
     std::optional<StoredEnding> ending = read_ending(stored.trace.header, *stored.trace.names);
     // If all faults end, nothing is impaired at the end.
@@ -310,7 +312,7 @@ Report judge(const StoredRun& stored) {
     Judge judge(whole, *stored.trace.names, std::move(ending));
     TraceReader reader(*stored.trace.store);
     for (std::size_t place = 0; place < reader.size(); ++place) judge.on_event(reader.at(place));
-    return judge.report(stored.trace);
+    return judge.report(stored.trace, list);
 }
 
 void add_findings(Run& run, TraceHeader& header) {

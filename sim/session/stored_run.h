@@ -16,6 +16,7 @@
 
 namespace brokerscope::sim {
 
+class RecordList;
 class Run;
 
 struct StoredRun {
@@ -38,6 +39,8 @@ std::expected<StoredRun, std::string> open_run(const std::string& path);
 
 /// The verdict on the stored events.
 Report judge(const StoredRun& stored);
+/// The same. Lists every record too, unless `list` is null.
+Report judge(const StoredRun& stored, RecordList* list);
 
 /// What `run` knows beyond its events.
 void add_findings(Run& run, TraceHeader& header);

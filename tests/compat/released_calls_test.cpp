@@ -1,5 +1,6 @@
 // Released functions that the product itself no longer calls give the right values.
 
+#include "sim/compat/fates.h"
 #include "sim/compat/record_story.h"
 #include "sim/run/committed_audit.h"
 #include "sim/run/run.h"
@@ -91,6 +92,24 @@ TEST(ReleasedCompare, serves_callers_of_both_releases) {
     EXPECT_EQ(seen, sentences);
     const auto [what, deposed] = audit.compare(wrong).front();
     EXPECT_EQ(what, sentences.front());
+}
+
+TEST(Fates, only_records_that_ended_otherwise_differ) {
+    const Fates first{{"shop/1", {1, {{"charge", 1}}}}, {"shop/2", {2, {{"charge", 2}}}}};
+    const Fates second{{"shop/1", {1, {{"charge", 1}}}}, {"shop/2", {1, {}}}, {"shop/3", {1, {}}}};
+    const std::vector<Difference> found = differences_of(first, second);
+    ASSERT_EQ(found.size(), 2u);
+    EXPECT_EQ(found[0].record, "shop/2");
+    EXPECT_EQ(found[0].first.effects.at("charge"), 2);
+    EXPECT_EQ(found[1].record, "shop/3");
+    EXPECT_EQ(found[1].first, Fate{});
+}
+
+TEST(Fates, differences_are_sorted_by_number) {
+    const Fates some{{"shop/10", {1}}, {"shop/7", {1}}, {"app/12", {1}}};
+    std::vector<std::string> names;
+    for (const Difference& row : differences_of(some, {})) names.push_back(row.record);
+    EXPECT_EQ(names, (std::vector<std::string>{"app/12", "shop/7", "shop/10"}));
 }
 
 }  // namespace

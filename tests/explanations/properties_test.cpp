@@ -8,6 +8,7 @@
 
 #include <cstdlib>
 #include <fstream>
+#include <set>
 
 namespace brokerscope::test {
 
@@ -26,6 +27,27 @@ std::int64_t in_account(const json& report, const json& topic, const std::string
     for (const json& entry : report.at("account"))
         if (topic.get<std::string>().empty() || entry.at("topic") == topic)
             sum += entry.at("records").at(of).get<std::int64_t>();
+    return sum;
+}
+
+/// Groups that share an effect, on one topic, deliver its records together.
+std::int64_t delivered_in(const json& report, const json& topic) {
+    const auto delivered = [](const json& entry) {
+        return entry.at("records").value("once", 0) + entry.at("records").value("repeated", 0);
+    };
+    std::int64_t sum = in_account(report, topic, "once") + in_account(report, topic, "repeated");
+    for (const json& effect : report.at("effects")) {
+        std::set<json> topics;
+        std::int64_t apart = 0;
+        for (const json& entry : report.at("account"))
+            if (std::ranges::count(effect.at("readers"), entry.at("reader")) > 0) {
+                topics.insert(entry.at("topic"));
+                apart += delivered(entry);
+            }
+        if (effect.at("readers").size() > 1 &&
+            (topic.get<std::string>().empty() || topics == std::set{topic}))
+            sum += delivered(effect) - apart;
+    }
     return sum;
 }
 
@@ -78,9 +100,7 @@ private:
             if (!row.at("variant").is_null()) continue;
             const json report = run(row.at("settings"));
             const json& topic = told_.at("topic");
-            EXPECT_EQ(row.at("delivered"),
-                      in_account(report, topic, "once") + in_account(report, topic, "repeated"))
-                << row;
+            EXPECT_EQ(row.at("delivered"), delivered_in(report, topic)) << row;
             EXPECT_TRUE(harm_in(report) < 0 || row.at("harm").is_null() ||
                         row.at("harm") == harm_in(report))
                 << row;

@@ -1,7 +1,8 @@
 # Whatever an ordinary scenario breaks without being allowed to is a false verdict: those that did
 # once, the smallest of each kind, and some hundred that are drawn anew from their seeds.
 brokerscope_test(verdicts
-    SOURCES record_counts_test.cpp account_test.cpp incident_keys_test.cpp must_not_pass_test.cpp own_facts_test.cpp
+    SOURCES record_counts_test.cpp account_test.cpp business_record_test.cpp effect_properties_test.cpp
+            incident_keys_test.cpp must_not_pass_test.cpp own_facts_test.cpp
             properties_test.cpp reported_test.cpp rule_pages_test.cpp verdicts_test.cpp
     DEPENDS sim/session sim/experiment/generate sim/run sim/tell/report sim/scenario core/base
     LABEL scenario)
@@ -14,6 +15,9 @@ foreach(first 1 100001 200001)
              COMMAND brokerscope sweep --random --seeds ${first}..${last})
     set_tests_properties(verdicts.random.${first} PROPERTIES LABELS sweep TIMEOUT 7200)
 endforeach()
+add_test(NAME verdicts.effects COMMAND test_verdicts --gtest_filter=EffectProperties.*)
+set_tests_properties(verdicts.effects PROPERTIES LABELS sweep TIMEOUT 3600
+    ENVIRONMENT "BROKERSCOPE_FIRST_SEED=1001;BROKERSCOPE_RUNS=1000")
 
 # Each fix of the replication protocol: the harm without it, and none with it.
 foreach(name kip101-hw-truncation kip101-divergence kip279-fast-failover kip320-zombie-replica

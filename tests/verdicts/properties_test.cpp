@@ -66,14 +66,14 @@ struct EditableRun final : trace::EventSink {
         Judgement judgement = judgement_of(setup, table, history, invariants);
         const Allowances allowances(setup, history, table, circumstances, ending);
         judgement.allow = std::bind_front(&Allowances::of, &allowances);
-        auto [checks, account] =
-            check_and_account(setup, judgement, circumstances.incidents, faults);
+        auto [checks, account, effects] = check_and_account(judgement, allowances.run(), faults);
         return make_report(setup, {.history = history,
                                    .invariants = invariants,
                                    .names = table,
                                    .checks = std::move(checks),
                                    .allowances = &allowances,
-                                   .account = std::move(account)});
+                                   .account = std::move(account),
+                                   .effects = std::move(effects)});
     }
 
     scenario::Scenario setup;

@@ -1,5 +1,5 @@
 brokerscope_library(sim/app/cli
-    SOURCES audit_command.cpp audited_paths.cpp lesson_marks.cpp lesson_options.cpp self_test_command.cpp
+    SOURCES account_file.cpp audit_command.cpp audited_paths.cpp lesson_marks.cpp lesson_options.cpp self_test_command.cpp
             bench_command.cpp command.cpp command_line.cpp compared_runs.cpp
             control_command.cpp crash_test_command.cpp disk_command.cpp dump_command.cpp
             early_exit.cpp explain_command.cpp export_command.cpp export_picture.cpp gui_command.cpp

@@ -30,7 +30,7 @@ bool is_output_option(std::string_view command, std::string_view option) {
         return command == "audit";
     if (option == "--record") return command == "serve";
     return option == "--out" || option == "--trace" || option == "--junit" || option == "--html" ||
-           option == "--ready-file" || option == "--control";
+           option == "--account" || option == "--ready-file" || option == "--control";
 }
 
 using platform::FileIdentity;

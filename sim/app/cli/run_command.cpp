@@ -3,10 +3,12 @@
 
 #include "core/base/printable.h"
 #include "core/base/shell_word.h"
+#include "sim/app/cli/account_file.h"
 #include "sim/app/cli/command.h"
 #include "sim/app/cli/compared_runs.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/app/cli/verdict.h"
+#include "sim/judge/account/record_list.h"
 #include "sim/run/run.h"
 #include "sim/run/run_progress.h"
 #include "sim/scenario/forms.h"
@@ -25,11 +27,17 @@ namespace brokerscope::sim::cli {
 
 namespace {
 
+/// What is saved of the run itself, and not of its variants.
+struct RunFiles {
+    std::string trace;
+    AccountFile account;
+};
+
 struct RunFlags {
     ScenarioChoice choice;
     bool all_variants = false;
     std::vector<std::string> compare;
-    std::string trace_file;
+    RunFiles files;
     std::string until;
 };
 
@@ -76,12 +84,12 @@ void show_progress(Progress& progress, const RunProgress& estimate, Run& run) {
                     static_cast<double>(std::max<std::int64_t>(run.now().ns, 0)) / 1e9, sent));
 }
 
-/// Keeps its trace in `trace_file`, if that is not empty.
-std::optional<Finished> run_one(const Common& common, const std::string& trace_file,
+std::optional<Finished> run_one(const Common& common, const RunFiles& files,
                                 const ScenarioChoice& choice, const LoadedScenario& loaded,
                                 core::Instant until) {
     replay_line() = command_line(choice, loaded.scenario.seed);
-    Run run(loaded.scenario, {.store_trace = !trace_file.empty()});
+    const bool lists_records = !files.account.path.empty();
+    Run run(loaded.scenario, {.store_trace = !files.trace.empty() || lists_records});
     const RunProgress estimate(loaded.scenario, until);
     Progress progress(common, choice.name);
     const auto go_on = [&] {
@@ -98,30 +106,36 @@ std::optional<Finished> run_one(const Common& common, const std::string& trace_f
                              core::printable(loaded.path), run.boot_error()));
         return std::nullopt;
     }
-    Finished finished{run.report()};
+    RecordList records;
+    Finished finished{lists_records ? run.report(records) : run.report()};
     finished.exit = was_interrupted() ? int{exit_interrupted} : exit_code(finished.report);
     if (finished.report.verdict == RunVerdict::invariant_broken)
         complain("replay: " + replay_line());
     const bool is_partial = finished.report.verdict == RunVerdict::incomplete || !run.has_ended();
     if (!is_partial) finished.kafka = Confirmations().version_for(fingerprint(loaded.scenario));
-    if (!trace_file.empty() && !(is_partial && keeps_existing_file(trace_file))) {
+    if (!files.trace.empty() && !(is_partial && keeps_existing_file(files.trace))) {
         run.recorder().finish();
         TraceHeader header = trace_header(loaded, choice);
         add_findings(run, header);
-        const auto saved = save_trace(trace_file, header, run.recorder().store());
+        const auto saved = save_trace(files.trace, header, run.recorder().store());
         if (!saved) {
             report_problem(saved.error());
             finished.exit = std::max(finished.exit, int{exit_not_as_expected});
         }
     }
+    if (lists_records && !(is_partial && keeps_existing_file(files.account.path))) {
+        run.recorder().finish();
+        if (!files.account.write(run, finished.report, records))
+            finished.exit = std::max(finished.exit, int{exit_not_as_expected});
+    }
     return finished;
 }
 
-std::optional<Finished> load_and_run(const Common& common, const std::string& trace_file,
+std::optional<Finished> load_and_run(const Common& common, const RunFiles& files,
                                      const ScenarioChoice& choice, core::Instant until) {
     const auto loaded = load_with_text(choice);
     if (!loaded || !has_room(*loaded)) return std::nullopt;
-    return run_one(common, trace_file, choice, *loaded, until);
+    return run_one(common, files, choice, *loaded, until);
 }
 
 struct Column {
@@ -171,7 +185,7 @@ int compare(const Common& common, const RunFlags& options, core::Instant until) 
     SideRuns all;
     for (Column& column : *columns) {
         const bool is_first = all.runs.empty();
-        const auto finished = run_one(common, is_first ? options.trace_file : "", column.choice,
+        const auto finished = run_one(common, is_first ? options.files : RunFiles{}, column.choice,
                                       column.loaded, until);
         if (!finished) return exit_bad_input;
         if (finished->exit == exit_interrupted) return exit_interrupted;
@@ -183,7 +197,7 @@ int compare(const Common& common, const RunFlags& options, core::Instant until) 
     Column& first = columns->front();
     for (int i = 0; i < other_seeds; ++i) {
         ++first.loaded.scenario.seed;
-        const auto finished = run_one(common, "", first.choice, first.loaded, until);
+        const auto finished = run_one(common, {}, first.choice, first.loaded, until);
         if (!finished) return exit_bad_input;
         if (finished->exit == exit_interrupted) return exit_interrupted;
         if (finished->exit == exit_broken) exit = exit_broken;
@@ -208,9 +222,10 @@ int run(const Common& common, const RunFlags& options) {
         }
         until = core::Instant{0} + *time;
     }
+    if (!options.files.account.check()) return exit_bad_input;
     core::set_assert_reporter(report_assertion);
     if (!options.compare.empty()) return compare(common, options, until);
-    const auto story = load_and_run(common, options.trace_file, options.choice, until);
+    const auto story = load_and_run(common, options.files, options.choice, until);
     if (!story) return exit_bad_input;
     int exit = story->exit;
     std::vector<Report> variants;
@@ -222,7 +237,7 @@ int run(const Common& common, const RunFlags& options) {
             if (was_interrupted()) break;
             ScenarioChoice choice = options.choice;
             choice.variant = variant.name;
-            const auto finished = load_and_run(common, "", choice, until);
+            const auto finished = load_and_run(common, {}, choice, until);
             if (!finished) return exit_bad_input;
             exit = std::max(exit, finished->exit);
             tell_run(common, *finished, "\n");
@@ -248,7 +263,8 @@ void add_run(CLI::App& app, const Common& common, int& exit) {
                      "Compare metrics with a variant, or with changed settings: "
                      "PATH=VALUE;PATH=VALUE (repeatable)")
         ->allow_extra_args(false);
-    command->add_option("--trace", options->trace_file, "Save the trace to this file");
+    command->add_option("--trace", options->files.trace, "Save the trace to this file");
+    options->files.account.add_to(*command);
     command->add_option("--until", options->until, "Stop at this virtual time");
     command->callback([&common, &exit, options] { exit = run(common, *options); });
 }

@@ -5,5 +5,5 @@ brokerscope_library(sim/experiment/explain
             kafka_metrics.cpp kafka_view.cpp narrator_causes.cpp narrator_reruns.cpp question.cpp
             vacuous_faults.cpp words.cpp wrapped_text.cpp
     DEPENDS core/base core/config core/trace sim/events sim/experiment/remedy sim/experiment/rerun
-            sim/judge/guarantee sim/judge/trace sim/scenario sim/tell/report sim/tell/scene
+            sim/judge/guarantee sim/judge/trace sim/judge/view sim/scenario sim/tell/report sim/tell/scene
     LIBRARIES fmt::fmt)

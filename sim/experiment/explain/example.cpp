@@ -1,6 +1,7 @@
 #include "sim/experiment/explain/example.h"
 #include "sim/experiment/rerun/settings_in_force.h"
 #include "sim/judge/trace/batch_identity.h"
+#include "sim/judge/view/nodes_named.h"
 #include "sim/scenario/check_table.h"
 
 #include <map>
@@ -110,6 +111,32 @@ void take_slow_record(const Evidence& run, const cause::Harm& harm, Example& exa
     take_record_at(run, end.get<trace::RecordPolled>().offset.value, example);
 }
 
+/// A count differs although the account shows no harm. If a consumer started after records that
+/// were gone, the last of those stands for it, and otherwise the last record that was sent.
+void take_missed_count(const Evidence& run, const cause::Harm& harm, Example& example) {
+    const Moment* start = last<trace::PositionReset>(run.changes, [&](const Moment& one) {
+        const auto& reset = one.get<trace::PositionReset>();
+        return (harm.name == "polled" || harm.name == "processed") && reset.to > core::Offset{0} &&
+               run.text(reset.policy) != "committed" &&
+               last<trace::LogStartAdvanced>(
+                   between(run.changes, 0, one.place), [&](const Moment& cut) {
+                       return cut.partition == one.partition &&
+                              cut.get<trace::LogStartAdvanced>().log_start_offset >= reset.to;
+                   }) != nullptr;
+    });
+    if (start != nullptr) {
+        example.symptoms = cause::symptom::skipped;
+        example.witness = start->place;
+        example.partition = start->partition;
+        return take_record_at(run, start->get<trace::PositionReset>().to.value - 1, example);
+    }
+    for (Place place = run.end(); place-- > 0 && example.records.empty();) {
+        const trace::Event& event = run.reader.at(place);
+        if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload))
+            example.records = {{event.node, sent->record + (sent->count - 1)}};
+    }
+}
+
 /// For a harm without a record: the whole run, as the clients of its topic saw it.
 void take_whole_run(const Evidence& run, const cause::Harm& harm, const Report& report,
                     Example& example) {
@@ -137,6 +164,23 @@ trace::Partition Evidence::partition(std::string_view text) const {
             static_cast<std::int32_t>(cause::number_in(text.substr(text.rfind('/') + 1)))};
 }
 
+bool Evidence::ends_process(const Moment& moment) const {
+    const Moment* end =
+        first<trace::NodeStopped>(between(changes, moment.place),
+                                  [&](const Moment& one) { return one.client == moment.client; });
+    return end != nullptr && end->time() == moment.time();
+}
+
+std::string Evidence::action_text(const Moment& firing, const Words& words) const {
+    return words.action(firing.get<trace::FaultFired>(), [&](const scenario::NodeRef& role) {
+        if (!views) views.emplace(reader);
+        std::vector<std::string> nodes;
+        for (const trace::Name holder : holders_of(role, views->seek_place(firing.place)))
+            nodes.push_back(text(holder));
+        return nodes;
+    });
+}
+
 Place Evidence::end() const {
     const auto* phase = changes.empty() ? nullptr : changes.back().as<trace::RunPhase>();
     return phase != nullptr && phase->phase >= trace::Phase::audit
@@ -147,7 +191,7 @@ Place Evidence::end() const {
 Example choose_example(const Evidence& run, const cause::Harm& harm, const cause::Outcome& original,
                        const cause::Causes& causes) {
     using Kind = cause::Harm::Kind;
-    Example example{.symptoms = symptoms_of(harm)};
+    Example example{.symptoms = symptoms_of(harm), .spans_groups = !harm.effect.empty()};
     if (const std::vector<CheckRow::Seen> cases = cases_of(harm, original); !cases.empty()) {
         const auto doubts = [&](const CheckRow::Seen& one) {
             const auto is_in = [&](const cause::Outcome* rerun) {
@@ -165,6 +209,10 @@ Example choose_example(const Evidence& run, const cause::Harm& harm, const cause
         example.client = run.name(harm.who);
     } else if (harm.is_latency()) {
         take_slow_record(run, harm, example);
+    } else if (harm.kind == Kind::figure && harm.fails_run &&
+               contains(std::array<std::string_view, 4>{"sent", "acked", "polled", "processed"},
+                        harm.name)) {
+        take_missed_count(run, harm, example);
     } else if ((example.symptoms & cause::symptom::slow) != 0) {
         take_whole_run(run, harm, original.report, example);
     }

@@ -2,7 +2,9 @@
 // Stage 2 of an explanation: the one record, or the one wait, that stands for a harm.
 
 #include "sim/experiment/explain/chronicle.h"
+#include "sim/experiment/explain/words.h"
 #include "sim/experiment/rerun/causes.h"
+#include "sim/judge/view/view_timeline.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -12,6 +14,7 @@ struct Evidence {
     const CausalGraph& graph;
     const scenario::Scenario& scenario;
     std::vector<Moment> changes = state_changes(reader);
+    mutable std::optional<ViewTimeline> views = std::nullopt;  ///< made for the first role
 
     std::vector<Moment> life(RecordId record) const {
         return life_of(reader, graph.index(), record);
@@ -23,6 +26,10 @@ struct Evidence {
     const scenario::Client* client(trace::Name node) const {
         return scenario.client(reader.names().text(node));
     }
+    /// Did the process at which this happened exit at the same instant?
+    bool ends_process(const Moment& moment) const;
+    /// What a fault did, with the nodes that had the roles that it names.
+    std::string action_text(const Moment& firing, const Words& words) const;
     /// The last event before the final read.
     Place end() const;
 };
@@ -36,6 +43,7 @@ struct Example {
     trace::Name client = {};      ///< the producer, or the application that stopped
     Place witness = no_place;     ///< the event that shows the harm
     Place waits_from = no_place;  ///< if it is a wait, which lasts until `witness`
+    bool spans_groups = false;    ///< the harm is to an effect that several readers share
 };
 
 /// Prefers a record that also has the harm with only the needed faults, and not without them.

@@ -113,7 +113,8 @@ private:
             if (harm.kind == cause::Harm::Kind::check && made_.account.empty() &&
                 entry.topic == topic && entry[RecordEnd::once].count < entry.total &&
                 (found.example.reader.empty() || entry.reader == found.example.reader))
-                made_.account = words_.sentence(account_lines({entry}, words_.language, 1).front());
+                made_.account = words_.sentence(account_line(
+                    entry, what_.report.account, what_.report.effects, words_.language));
         tell_history(found);
         narrator_.tell_cause(found, what_.report, made_);
         if (const auto& attempts = found.fixes.attempts;

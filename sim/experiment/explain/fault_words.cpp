@@ -155,6 +155,19 @@ std::vector<std::string> target_parts(std::string_view target) {
     return parts;
 }
 
+/// Replaces each role of `action` in `text`, unless nobody had it.
+void name_holders(std::string& text, const scenario::Action& action,
+                  const Words::RoleHolders& holders, const Words& words) {
+    for (const scenario::NodeRefs* refs : nodes_of(action))
+        for (const scenario::NodeRef& ref : *refs) {
+            const std::string role = scenario::to_string(ref);
+            const std::size_t at = role.contains('(') ? text.find(role) : std::string::npos;
+            if (at == std::string::npos) continue;
+            if (const std::vector<std::string> nodes = holders(ref); !nodes.empty())
+                text.replace(at, role.size(), words.list(nodes));
+        }
+}
+
 /// The action's parameter that a reader needs: an error, a delay, a factor.
 std::string parameter_of(const scenario::Action& action) {
     if (const auto* answer = std::get_if<scenario::Answer>(&action.what))
@@ -184,7 +197,7 @@ std::string Words::target(const scenario::Action* action) const {
     return sides.empty() ? say({"messages", "报文"}) : list(sides);
 }
 
-std::string Words::action(const trace::FaultFired& fired) const {
+std::string Words::action(const trace::FaultFired& fired, const RoleHolders& holders) const {
     const std::string word = name(fired.action);
     const scenario::Action* known = action_of(fired, *this);
     const std::string_view written = names.text(fired.target);
@@ -198,6 +211,10 @@ std::string Words::action(const trace::FaultFired& fired) const {
                 {{"api", written.substr(0, written.find(' '))}});
     if (written.empty() && known != nullptr && !nodes_of(*known).empty())
         parts = sides_of(*known, *this);
+    if (known != nullptr && holders) {
+        name_holders(whom, *known, holders, *this);
+        for (std::string& part : parts) name_holders(part, *known, holders, *this);
+    }
     const auto* move = known != nullptr ? std::get_if<scenario::Reassign>(&known->what) : nullptr;
     if (move != nullptr && move->replicas.empty())
         return say({"the cancellation of a reassignment of {target}", "取消 {target} 的迁移"},

@@ -109,7 +109,9 @@ constexpr std::pair<std::string_view, Bilingual> counted_words[] = {
     {"lost-effect", {"{n} never processed", "{n} 条从未处理"}},
     {"dup-log", {"{n} duplicate{s} in the log", "日志中有 {n} 条重复"}},
     {"dup-effect", {"{n} duplicate side effect{s}", "{n} 次重复的业务效果"}},
-    {"order-log", {"{n} pair{s} out of order", "{n} 对乱序"}},
+    {"order-log", {"{n} swapped pair{s}", "{n} 对顺序颠倒"}},
+    {"repeated", {"{n} processed more than once", "{n} 条被重复处理"}},
+    {"withdrawn", {"{n} processed although withdrawn", "{n} 条已撤回却被处理"}},
     {"failed", {"{n} failed send{s}", "{n} 次发送失败"}},
     {"stopped", {"{n} stopped application{s}", "{n} 个应用停止"}},
     {"waiting", {"{n} still waiting", "{n} 条仍在等待"}},
@@ -192,16 +194,24 @@ std::string stall_text(const cause::Stall& stall, const Words& words) {
 
 std::string account_harm_text(const cause::Harm& harm, const Report& report, const Words& words) {
     using Of = GuaranteeRow::Cause::Kind;
-    const auto entry = std::ranges::find_if(report.account, [&](const AccountEntry& one) {
-        return one.topic == harm.topic && one.reader == harm.who;
+    using Flaw = EffectEntry::Flaw;
+    const std::vector<Flaw> flaws = flaws_of(harm, report);
+    const auto flaw = std::ranges::find_if(flaws, [&](const Flaw& one) {
+        return one.end == harm.end &&
+               (!harm.effect.empty() || report.account[one.entry].reader == harm.who);
     });
-    ASSERT(entry != report.account.end());
-    GuaranteeRow::Cause cause{.entry = static_cast<std::size_t>(entry - report.account.begin()),
-                              .end = harm.end};
-    if (harm.kind == cause::Harm::Kind::keys)
-        cause.kind = harm.name == "split-keys"     ? Of::split_keys
-                     : entry->stale_keys.count > 0 ? Of::stale_keys
-                                                   : Of::stale_end;
+    ASSERT(flaw != flaws.end(), "a harm from the account is in the account");
+    constexpr std::array kinds{Of::records,    Of::stale_keys, Of::stale_end,
+                               Of::split_keys, Of::late,       Of::late};
+    GuaranteeRow::Cause cause{.kind = kinds[std::to_underlying(flaw->kind)],
+                              .entry = flaw->entry,
+                              .end = harm.end,
+                              .records = flaw->records};
+    for (const EffectEntry& effect : report.effects)
+        if (!harm.effect.empty() && effect.sum.effect == harm.effect) {
+            cause.shared = effect.sum;
+            cause.readers = effect.readers;
+        }
     std::string text = guarantee_reason({.status = Status::violated, .causes = {cause}},
                                         report.account, words.language);
     if (class_of(harm.end) != RecordClass::waiting) return text;

@@ -34,6 +34,9 @@ private:
     // history.cpp
     void add(const Moment* moment, MechanismId mechanism, Finding details = {});
     void note(const Mechanism* mechanism, const Moment& moment, Finding details = {});
+    bool has_found(MechanismId mechanism) const {
+        return contains(history_.findings, mechanism.row, &Finding::mechanism);
+    }
     const Moment* change_at(Place place) const;
     void read_as(std::string_view reader);
     bool is_reader(const Moment& moment) const;
@@ -62,6 +65,10 @@ private:
 
     // history_reads.cpp
     bool reread(Moments life, Place until);
+    void note_work_after_revoke(Moments life, const Moment* done);
+    std::vector<Moment> effects_along_the_way() const;
+    bool done_on_two_paths();
+    bool retried_elsewhere(Moments life);
     void add_handover(const Moment& poll, trace::Name successor, Moments meanwhile);
     void add_rewind(const Moment& earlier, const Moment& again);
     bool is_shared(const Moment& record) const;

@@ -113,7 +113,10 @@ bool Historian::follow(cause::Symptoms symptom) {
             found = std::ranges::any_of(lives_, [&](Moments one) { return erased(one); });
             break;
         case of::unwritten: found = unwritten(life); break;
-        case of::rewritten: found = emitted_twice() || rewritten(life); break;
+        case of::rewritten:
+            found = ((example_.symptoms & of::reread) != 0 && done_on_two_paths()) ||
+                    emitted_twice() || rewritten(life);
+            break;
         case of::reread: found = reread(life, example_.witness); break;
         case of::skipped: found = skipped(life); break;
         case of::reordered: found = reordered(); break;

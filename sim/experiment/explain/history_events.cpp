@@ -160,6 +160,7 @@ void Historian::name_mechanism(const Moment& moment) {
             std::ranges::none_of(run_.graph.index().in_edges(moment.place), is_reason))
             found = row_called("rejected");
     }
+    if (found == row_called("connect-timeout") && run_.ends_process(moment)) return;
     if (found == row_called("poll-overdue") || found == row_called("transaction-timeout"))
         note_long_poll(moment);
     note(found, moment);

@@ -4,6 +4,16 @@
 
 namespace brokerscope::sim::narrative {
 
+namespace {
+
+bool commits_without_epoch(const scenario::Client* client) {
+    if (client == nullptr || client->is_real() || !client->consumer) return false;
+    const scenario::Commit& commit = client->consumer->process.commit;
+    return commit.when != scenario::Commit::When::automatic && !commit.has_epoch;
+}
+
+}  // namespace
+
 /// The first event in which the reader finishes the record, or else polls it.
 const Moment* Historian::handling(Moments life) const {
     const Moment* done = first<trace::RecordEffect, trace::RecordProcessed>(
@@ -36,6 +46,13 @@ void Historian::add_reset(const Moment& reset) {
                                   one.get<trace::LeaderStarted>().log_end_offset < fact.from &&
                                   fact.to < fact.from);
             }));
+        // With an epoch, the consumer would have asked the leader where that epoch ends (KIP-320).
+        const Moment* start = last<trace::PositionReset>(changes(0, reset.place - 1), is_here);
+        if (start != nullptr && fact.to < fact.from && start->client == reset.client &&
+            start->get<trace::PositionReset>().to == fact.from &&
+            run_.text(start->get<trace::PositionReset>().policy) == "committed" &&
+            commits_without_epoch(run_.client(reset.client)))
+            add(start, "commit-without-epoch");
         return add(&reset, "out-of-range");
     }
     if (value(reset, Scope::consumer, "group.id").empty() && policy == "earliest")
@@ -119,12 +136,93 @@ void Historian::add_rewind(const Moment& earlier, const Moment& again) {
     if (!resumes) return add_reset(*reset);
     mention(stored);
     mention(reset);
-    if (past == nullptr)
+    if (past == nullptr && !has_found("worked-after-revoke"))
         add(reset, "not-committed");
+    else if (past == nullptr)
+        add(reset);
     else if (past != stored && commit != nullptr)
         add(stored, "commit-went-back");
     else
         add(reset, "commit-lost", {.count = past->get<trace::OffsetsCommitted>().offset.value});
+}
+
+/// If a worker took the record from its queue only after its consumer had given up the partition.
+void Historian::note_work_after_revoke(Moments life, const Moment* done) {
+    if (done == nullptr || value(*done, Scope::application, R"(process."hands.over")") != "true")
+        return;
+    const auto is_own = [&](const Moment& one) {
+        return one.client == done->client && one.partition == done->partition;
+    };
+    const Moment* taken = last<trace::RecordTaken>(between(life, 0, done->place), is_own);
+    const Moment* change = last<trace::PartitionAcquired, trace::PartitionRevoked>(
+        changes(0, (taken != nullptr ? taken : done)->place), is_own);
+    if (change == nullptr || !change->is<trace::PartitionRevoked>()) return;
+    mention(change);
+    add(done, "worked-after-revoke");
+}
+
+/// The side effects of the example's record and of its copies, in order.
+std::vector<Moment> Historian::effects_along_the_way() const {
+    std::vector<Moment> effects;
+    if (example_.records.empty()) return effects;
+    RecordId origin = example_.records.front();
+    while (const std::optional<RecordId> source = run_.graph.index().source_of(origin))
+        origin = *source;
+    constexpr std::size_t copies_max = 64;
+    std::vector<RecordId> copies{origin};
+    for (std::size_t i = 0; i < std::min(copies.size(), copies_max); ++i)
+        for (const Moment& one : run_.life(copies[i])) {
+            if (one.is<trace::RecordEffect>()) effects.push_back(one);
+            if (const auto* copy = one.as<trace::RecordDerived>();
+                copy != nullptr && !contains(copies, RecordId{one.client, copy->record}))
+                copies.push_back({one.client, copy->record});
+        }
+    std::ranges::sort(effects, {}, &Moment::place);
+    return effects;
+}
+
+/// The same side effect happened in two groups, or for two topics.
+bool Historian::done_on_two_paths() {
+    const std::vector<Moment> effects = effects_along_the_way();
+    const auto group_of = [&](const Moment& one) {
+        const scenario::Client* client = run_.client(one.client);
+        const std::string group =
+            client != nullptr && client->consumer ? client->consumer->group() : "";
+        return group.empty() ? run_.text(one.client) : group;
+    };
+    for (const Moment& again : effects)
+        for (const Moment& once : between(effects, 0, again.place - 1)) {
+            const bool is_copy = once.partition.topic != again.partition.topic;
+            // A group's own duplicates have their own history.
+            if (once.get<trace::RecordEffect>().effect != again.get<trace::RecordEffect>().effect ||
+                (!is_copy && (group_of(once) == group_of(again) || !example_.spans_groups)) ||
+                (!is_reader(once) && !is_reader(again)))
+                continue;
+            add(&once);
+            mention(last<trace::PositionReset>(changes(0, again.place), [&](const Moment& one) {
+                return one.client == again.client && one.partition == again.partition;
+            }));
+            if (is_copy)
+                add(&again, "read-in-a-copy");
+            else
+                add(&again, "two-groups");
+            return true;
+        }
+    return false;
+}
+
+/// A record that failed took effect through a retry topic, after later ones.
+bool Historian::retried_elsewhere(Moments life) {
+    const Moment* failed = first<trace::RecordProcessed>(
+        life, [](const Moment& one) { return one.get<trace::RecordProcessed>().failed; });
+    const std::vector<Moment> effects = effects_along_the_way();
+    if (failed == nullptr || effects.empty() ||
+        effects.back().partition.topic == failed->partition.topic)
+        return false;
+    add(failed);
+    mention(first<trace::RecordDerived>(life));
+    add(&effects.back(), "retried-elsewhere");
+    return true;
 }
 
 bool Historian::reread(Moments life, Place until) {
@@ -147,6 +245,7 @@ bool Historian::reread(Moments life, Place until) {
     });
     add(once);
     add(again != nullptr ? again : other);
+    for (const Moment* done : {once, again}) note_work_after_revoke(life, done);
     add_rewind(*std::min(own, other), *std::max(own, other));
     return true;
 }
@@ -184,6 +283,14 @@ bool Historian::skipped(Moments life) {
     const Moment* write = last_where(life, &Moment::is_write);
     if (write == nullptr) return false;
     if (is_shared(*write)) return skipped_by_share_group(life, *write);
+    // A consumer that started over no longer found it, whatever it had read before.
+    if (const Moment *restart = change_at(example_.witness), *removal = removal_of(life, *write);
+        restart != nullptr && restart->is<trace::PositionReset>() && removal != nullptr) {
+        add(write);
+        add_removal(*removal, *write);
+        add(restart);
+        return true;
+    }
     const auto by_reader = [&](const Moment& one) { return is_reader(one); };
     const auto passes = [&](const Moment& one) {
         if (one.partition != write->partition || !is_reader(one)) return false;
@@ -238,7 +345,7 @@ bool Historian::skipped(Moments life) {
 }
 
 bool Historian::reordered() {
-    if (lives_.size() < 2) return false;
+    if (lives_.size() < 2) return !lives_.empty() && retried_elsewhere(lives_.front());
     // The first record is the one that came too early.
     const Moments early = lives_.front(), late = lives_.back();
     const auto write_of = [&](Moments life) {
@@ -268,6 +375,14 @@ bool Historian::reordered() {
     if (early_write->partition != late_write->partition) {
         add(late_write);
         add(early_write, "two-partitions");
+        const auto has_key = [](Moments life) {
+            return first<trace::RecordMade>(life, [](const Moment& one) {
+                       return one.get<trace::RecordMade>().key != 0;
+                   }) != nullptr;
+        };
+        if (!has_key(early) && !has_key(late) &&
+            early_write->partition.topic == late_write->partition.topic)
+            add(late_write, "no-key");
         return true;
     }
     if (early_done == nullptr || late_done == nullptr) return true;

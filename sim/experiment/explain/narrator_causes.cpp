@@ -101,7 +101,7 @@ std::string Narrator::fault_text(std::int32_t fault) const {
                   fired->target != earliest->get<trace::FaultFired>().target;
     }
     if (earliest == nullptr) return {};
-    const std::string action = words.action(earliest->get<trace::FaultFired>());
+    const std::string action = run.action_text(*earliest, words);
     if (varies)
         return words.say(
             {"{fault} ({count} times, first {action})", "{fault}（{count} 次，首先是{action}）"},
@@ -117,8 +117,10 @@ std::vector<Sentence> Narrator::timeline(const History& history) const {
         std::string text =
             fired != nullptr
                 ? words.say({"Injected: {what}", "注入故障：{what}"},
-                            {{"what", words.action(*fired)}})
+                            {{"what", run.action_text(step.moment, words)}})
                 : scene::sentence_of(event, {words.names, run.graph.index(), words.language});
+        if (step.moment.is<trace::ConnectionClosed>() && run.ends_process(step.moment))
+            text += words.aside(words.say({"closed by its shutdown", "因进程关闭而断开"}));
         if (step.is_injected) text += words.aside(words.say({"injected", "注入的故障"}));
         if (step.repeats > 1) text += fmt::format(" ×{}", step.repeats);
         sentences.push_back({event.time,

@@ -1,6 +1,7 @@
 // The fix and the table of reruns. See narrator.h.
 
 #include "sim/experiment/explain/harm_text.h"
+#include "sim/experiment/explain/mechanisms.h"
 #include "sim/experiment/explain/narrator.h"
 #include "sim/experiment/rerun/delivery.h"
 
@@ -24,6 +25,40 @@ RerunRow rerun_row(std::string label, cause::Options options, const cause::Harm&
             .harm_text = std::move(text),
             .delivered = delivery.delivered,
             .total = delivery.total};
+}
+
+bool is_upgrade(const cause::Setting& setting) {
+    return setting.scope == Scope::cluster &&
+           (setting.key == "without" || setting.key == "version");
+}
+
+/// An operator cannot put a fix back, but can run a release that has it.
+std::string release_text(const cause::Setting& setting, const Words& words) {
+    const auto line_of = [](core::Release release) {
+        return fmt::format("Kafka {}.{}", release.major, release.minor) +
+               (release.patch > 0 ? fmt::format(".{}", release.patch) : "");
+    };
+    if (setting.key == "version")
+        return "Kafka " +
+               (setting.value == "null" ? to_string(core::default_release) : setting.value);
+    core::Release release;
+    std::vector<std::string> fixes;
+    for (std::size_t i = 0; i < core::fix_count; ++i) {
+        const auto fix = static_cast<core::Fix>(i);
+        if (!words.scenario.cluster.fixes.is_taken_out(fix)) continue;
+        fixes.emplace_back(to_string(fix));
+        if (fix != core::Fix::librdkafka_3575) release = std::max(release, row_of(fix).since);
+    }
+    if (release == core::Release{})
+        return words.say({"a release with {fixes}", "包含 {fixes} 的版本"},
+                         {{"fixes", words.list(fixes)}});
+    return line_of(release) + words.aside(words.list(fixes));
+}
+
+/// `pattern` says how to make the change, unless it is an upgrade.
+Bilingual unless_upgrade(const cause::Attempt& attempt, Bilingual pattern, Bilingual upgrade) {
+    const std::vector<cause::Setting> own = settings_of(attempt.changes);
+    return !own.empty() && is_upgrade(own.front()) ? upgrade : pattern;
 }
 
 std::string change_text(const Narrator& tell, const cause::Attempt& attempt, bool with_targets) {
@@ -74,6 +109,12 @@ void append_caveats(const cause::Attempt& attempt, const Words& words, std::stri
             text = words.join({text, words.say(told->advice)}, {" ", ""});
 }
 
+/// Whether it undoes one of the mechanisms of a cause, and so is worth its remark.
+bool undoes_a_mechanism(const cause::Remedy& remedy) {
+    return std::ranges::any_of(mechanisms,
+                               [&](const Mechanism& row) { return row.id == remedy.clues; });
+}
+
 /// A second fix that needs no remark, and is not the first one with more or other values.
 const cause::Attempt* alternative_to(const cause::Attempt& best,
                                      const std::vector<cause::Attempt>& attempts) {
@@ -82,7 +123,8 @@ const cause::Attempt* alternative_to(const cause::Attempt& best,
         if (other.is_clean_fix() && !(other.cost && other.cost->is_significant()) &&
             other.changes.size() == 1 && other.is_guaranteed >= best.is_guaranteed) {
             const cause::Change& change = other.changes.front();
-            if (change.remedy != nullptr && change.remedy->advice.en.empty() &&
+            if (change.remedy != nullptr &&
+                (change.remedy->advice.en.empty() || undoes_a_mechanism(*change.remedy)) &&
                 !contains(own, change.settings.front().key, &cause::Setting::key))
                 return &other;
         }
@@ -132,13 +174,15 @@ std::string fix_text(const Narrator& tell, const Analysis& found) {
     const cause::Attempt& best = attempts.front();
     const std::vector<cause::Setting> own = settings_of(best.changes);
     std::string text;
+    Bilingual pattern{"set {change}", "设置 {change}"};
+    if (!own.empty() && own.front().value == "null") pattern = {"use {change}", "{change}"};
+    pattern = unless_upgrade(best, pattern, {"upgrade to {change}", "升级到 {change}"});
+    if (own.empty()) pattern = {"see {change}", "见{change}"};
+    if (best.result == Result::reduces)
+        pattern = {"only in part: {change} brings it to {value}",
+                   "只能部分解决：改用 {change} 后为 {value}"};
     words.append(
-        text,
-        best.result == Result::reduces ? Bilingual{"only in part: {change} brings it to {value}",
-                                                   "只能部分解决：改用 {change} 后为 {value}"}
-        : own.empty()                  ? Bilingual{"see {change}", "见{change}"}
-        : own.front().value == "null"  ? Bilingual{"use {change}", "{change}"}
-                                       : Bilingual{"set {change}", "设置 {change}"},
+        text, pattern,
         {{"change", change_text(tell, best, true)},
          {"value", amount_text(found.harm, value_of(found.harm, *best.outcome).value_or(0))}});
     if (best.result == Result::prevents && found.harm.kind == cause::Harm::Kind::check &&
@@ -153,9 +197,13 @@ std::string fix_text(const Narrator& tell, const Analysis& found) {
         words.append(
             text, {"{change} alone gives {harms}", "只改 {change} 会出现：{harms}"},
             {{"change", change_text(tell, *part, false)}, {"harms", new_harms_text(*part, words)}});
-    if (const cause::Attempt* other = alternative_to(best, attempts))
-        words.append(text, {"Or set {change}", "或者设置 {change}"},
+    if (const cause::Attempt* other = alternative_to(best, attempts)) {
+        words.append(text,
+                     unless_upgrade(*other, {"Or set {change}", "或者设置 {change}"},
+                                    {"Or upgrade to {change}", "或者升级到 {change}"}),
                      {{"change", change_text(tell, *other, true)}});
+        append_caveats(*other, words, text);
+    }
     return text;
 }
 
@@ -247,6 +295,10 @@ std::string Narrator::settings_text(const std::vector<cause::Setting>& some,
         for (const cause::Setting& one : some) {
             const std::string& text = one.*value;
             if (target_of(one) != target || one.key == "replicas") continue;
+            if (is_upgrade(one) && value == &cause::Setting::value) {
+                items.push_back(release_text(one, words));
+                continue;
+            }
             items.push_back(text == "null"
                                 ? words.say({"no {key}", "不设 {key}"}, {{"key", one.key}})
                                 : one.key + "=" +

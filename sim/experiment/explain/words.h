@@ -5,6 +5,7 @@
 #include "sim/scenario/scenario.h"
 #include "sim/scenario/speech.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -54,8 +55,10 @@ struct Words {
     std::string fault(std::int32_t number) const;
     /// The nodes or messages that an action names.
     std::string target(const scenario::Action* action) const;
-    /// What a fault did when it fired: `a crash of broker-1`.
-    std::string action(const trace::FaultFired& fired) const;
+    /// The nodes that have a role, such as `leader(orders/0)`.
+    using RoleHolders = std::function<std::vector<std::string>(const scenario::NodeRef&)>;
+    /// What a fault did when it fired: `a crash of broker-1`. Without `holders`, it names roles.
+    std::string action(const trace::FaultFired& fired, const RoleHolders& holders = {}) const;
 
     bool is_real(trace::Name node) const { return scenario.is_real(names.text(node)); }
     /// The client's group.id; empty without one.

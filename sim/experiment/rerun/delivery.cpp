@@ -4,13 +4,39 @@
 
 namespace brokerscope::sim::cause {
 
+namespace {
+
+/// An effect for the records of several topics cannot stand in for one of them.
+bool replaces_entries(const EffectEntry& effect, std::string_view topic) {
+    return effect.is_shared() && (topic.empty() || !effect.sum.topic.empty());
+}
+
+bool is_shared(const Report& report, const AccountEntry& entry, std::string_view topic) {
+    return std::ranges::any_of(report.effects, [&](const EffectEntry& effect) {
+        return replaces_entries(effect, topic) && effect.sum.effect == entry.effect;
+    });
+}
+
+}  // namespace
+
 Delivery delivery_of(const Report& report, std::string_view topic) {
     Delivery sum;
-    for (const AccountEntry& entry : report.account) {
-        if (!topic.empty() && entry.topic != topic) continue;
+    const auto add = [&](const AccountEntry& entry) {
         sum.total += entry.total;
         sum.delivered += entry[RecordEnd::once].count + entry[RecordEnd::repeated].count;
-    }
+    };
+    const auto fits = [&](const AccountEntry& entry) {
+        return topic.empty() || entry.topic == topic;
+    };
+    for (const AccountEntry& entry : report.account)
+        if (fits(entry) && !is_shared(report, entry, topic)) add(entry);
+    for (const EffectEntry& effect : report.effects)
+        if (replaces_entries(effect, topic) &&
+            std::ranges::any_of(effect.entries, [&](std::size_t index) {
+                const AccountEntry& entry = report.account[index];
+                return fits(entry) && entry.effect == effect.sum.effect;
+            }))
+            add(effect.sum);
     return sum;
 }
 

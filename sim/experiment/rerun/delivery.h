@@ -13,7 +13,8 @@ struct Delivery {
     std::int64_t missing() const { return total - delivered; }
 };
 
-/// The sum over the account's entries for `topic`; over all of them if it is empty.
+/// The sum over the account's entries for `topic`; over all of them if it is empty. An effect
+/// that several readers share counts once.
 Delivery delivery_of(const Report& report, std::string_view topic = {});
 
 /// In every topic, except that fewer dead letters may be needed.

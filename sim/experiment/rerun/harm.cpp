@@ -110,14 +110,13 @@ void add_clients(const Outcome& outcome, std::vector<Harm>& harms) {
                          .reason = stopped->stopped_by});
     Harm failed{.kind = Harm::Kind::failed_sends, .name = "failed"};
     for (const ClientRow& client : report.clients)
-        for (const auto& [key, count] : outcome.failures) {
+        for (const auto& [error, sends] : client.failures) {
             // The rest of a transaction fails only because of the error that ended it.
-            const bool follows = key.second == to_string(core::ErrorCode::transaction_abortable);
-            if (key.first != client.name || client.counts.failed + client.counts.unknown == 0 ||
-                (follows ? !failed.who.empty() : count <= failed.amount))
-                continue;
-            std::tie(failed.who, failed.reason) = key;
-            failed.amount = follows ? 0 : count;
+            const bool follows = error == to_string(core::ErrorCode::transaction_abortable);
+            if (follows ? !failed.who.empty() : sends.count <= failed.amount) continue;
+            failed.who = client.name;
+            failed.reason = error;
+            failed.amount = follows ? 0 : sends.count;
         }
     if (report.counts.failed + report.counts.unknown > 0) harms.push_back(std::move(failed));
     // What an error does to a simulated client shows as another harm.
@@ -133,11 +132,14 @@ void add_from_account(const AccountEntry& entry, const GuaranteeRow::Cause& caus
                       std::vector<Harm>& harms) {
     using Of = GuaranteeRow::Cause::Kind;
     Harm harm{.kind = Harm::Kind::keys,
-              .name = cause.kind == Of::split_keys ? "split-keys" : "stale-keys",
+              .name = cause.kind == Of::split_keys ? "split-keys"
+                      : cause.kind == Of::late     ? "late-records"
+                                                   : "stale-keys",
               .who = entry.reader,
               .topic = entry.topic,
               .fails_run = fails_run,
-              .end = cause.end};
+              .end = cause.end,
+              .effect = cause.shared ? cause.shared->effect : ""};
     if (cause.kind == Of::records) {
         const RecordClass of = class_of(cause.end);
         harm.kind = Harm::Kind::records;
@@ -155,6 +157,15 @@ void add_account(const Report& report, std::vector<Harm>& harms) {
         for (const GuaranteeRow::Cause& cause : row.causes)
             if (cause.kind < GuaranteeRow::Cause::Kind::check)
                 add_from_account(report.account[cause.entry], cause, true, harms);
+    // No check compares the effects of different groups.
+    for (const EffectEntry& effect : report.effects)
+        for (const EffectEntry::Flaw& flaw : effect.flaws)
+            if (effect.is_shared() && flaw.end == RecordEnd::repeated &&
+                std::ranges::none_of(effect.entries, [&](std::size_t entry) {
+                    return report.account[entry][RecordEnd::repeated].count > 0;
+                }))
+                add_from_account(report.account[flaw.entry],
+                                 {.end = flaw.end, .shared = effect.sum}, false, harms);
     // No check counts these. Records are expected to wait in a run that was cut short.
     using enum RecordEnd;
     const bool is_cut_short = report.verdict == RunVerdict::incomplete ||
@@ -181,6 +192,8 @@ std::pair<Harm::Kind, std::ptrdiff_t> position_of(const Harm& harm) {
 Symptoms symptoms_of_end(RecordEnd end) {
     switch (class_of(end)) {
         case RecordClass::repeated: return symptom::rewritten | symptom::reread;
+        case RecordClass::withdrawn:
+            return end == RecordEnd::done_but_aborted ? symptom::undecided : symptom::unwritten;
         case RecordClass::failed:
         case RecordClass::aborted:
         case RecordClass::dropped: return symptom::unwritten;
@@ -244,7 +257,9 @@ Symptoms symptoms_of(const Harm& harm) {
         case Harm::Kind::failed_sends: return symptom::unwritten;
         case Harm::Kind::records: return symptoms_of_end(harm.end);
         case Harm::Kind::keys:
-            return harm.name == "split-keys" ? symptom::reordered
+            if (!harm.effect.empty() && harm.name == "stale-keys")
+                return symptom::rewritten | symptom::reread | symptom::reordered;
+            return harm.name != "stale-keys" ? symptom::reordered
                                              : symptom::rewritten | symptom::reread;
         case Harm::Kind::not_judged: return symptom::slow_write;
         case Harm::Kind::figure:

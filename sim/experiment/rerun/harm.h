@@ -14,7 +14,7 @@ struct Harm {
         stopped,       ///< `stopped`; applications that stopped with an error
         failed_sends,  ///< `failed`; sends that failed or have an unknown outcome
         records,       ///< `unread`, or the class of `end`; such records of `topic` in the account
-        keys,          ///< `stale-keys` or `split-keys`; such keys of `topic` in the account
+        keys,          ///< `stale-keys`, `split-keys` or `late-records`; so many in `topic`
         errors,        ///< `errors`; how often `who` got the error `reason`
         not_judged,    ///< the check or invariant; 1
         figure,        ///< the count or metric; its value
@@ -32,6 +32,9 @@ struct Harm {
     std::optional<scenario::Comparison> expected = {};  ///< check, figure
     RecordEnd end = RecordEnd::once;                    ///< records
     Stall stall = {};                                   ///< stall
+
+    /// records, keys: if several readers share an effect, it is counted there and not in `topic`.
+    std::string effect = {};
 
     bool is_latency() const { return kind == Kind::figure && name.contains(".latency."); }
 };
@@ -57,6 +60,8 @@ bool is_gone(const Harm& harm, const Outcome& outcome);
 /// By at least a fifth.
 bool is_reduced(const Harm& harm, const Outcome& outcome);
 
+/// What the account has of a harm to records or keys, each with its entry.
+std::vector<EffectEntry::Flaw> flaws_of(const Harm& harm, const Report& report);
 /// Null unless the harm is about a check.
 const CheckRow* row_of(const Harm& harm, const Report& report);
 /// Some of the records that suffered the harm, those of the most common case first.

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <bit>
+
 namespace brokerscope::sim::cause {
 
 namespace {
@@ -45,6 +47,41 @@ bool is_plain_time(const Harm& harm) {
 
 }  // namespace
 
+std::vector<EffectEntry::Flaw> flaws_of(const Harm& harm, const Report& report) {
+    using Flaw = EffectEntry::Flaw;
+    const bool is_about_keys = harm.kind == Harm::Kind::keys;
+    const auto fits = [&](const Flaw& flaw) {
+        if (!is_about_keys)
+            return flaw.kind == Flaw::Kind::records && class_of(flaw.end) == class_of(harm.end);
+        return flaw.kind != Flaw::Kind::records &&
+               (flaw.kind >= Flaw::Kind::late_for_key) == (harm.name == "late-records");
+    };
+    std::vector<Flaw> flaws;
+    for (const EffectEntry& effect : report.effects)
+        if (!harm.effect.empty() && effect.sum.effect == harm.effect)
+            std::ranges::copy_if(effect.flaws, std::back_inserter(flaws), fits);
+    // The others name the same records again.
+    if (is_about_keys && !flaws.empty()) flaws.resize(1);
+    for (std::size_t i = 0; i < report.account.size() && harm.effect.empty(); ++i) {
+        const AccountEntry& entry = report.account[i];
+        if (entry.topic != harm.topic) continue;
+        if (is_about_keys) {
+            const Flaw::Kind kind = harm.name == "split-keys"    ? Flaw::Kind::split_keys
+                                    : entry.stale_keys.count > 0 ? Flaw::Kind::stale_keys
+                                                                 : Flaw::Kind::stale_end;
+            flaws.push_back({.kind = kind, .entry = i, .records = keys_in(harm, entry)});
+            continue;
+        }
+        for (std::size_t end = 0; end < entry.ends.size(); ++end)
+            if (Flaw flaw{.entry = i, .end = static_cast<RecordEnd>(end)}; fits(flaw)) {
+                flaw.records = entry.ends[end];
+                flaws.push_back(std::move(flaw));
+            }
+    }
+    std::erase_if(flaws, [](const Flaw& flaw) { return flaw.records.count == 0; });
+    return flaws;
+}
+
 const CheckRow* row_of(const Harm& harm, const Report& report) {
     for (const CheckRow& row : report.checks)
         if (row.name == harm.name && row.scope.value_or("") == harm.scope) return &row;
@@ -74,10 +111,7 @@ std::optional<std::int64_t> value_of(const Harm& harm, const Outcome& outcome) {
             });
         case Harm::Kind::records:
         case Harm::Kind::keys:
-            for (const AccountEntry& entry : report.account)
-                if (entry.topic == harm.topic)
-                    sum += harm.kind == Harm::Kind::keys ? keys_in(harm, entry).count
-                                                         : entry.count(class_of(harm.end));
+            for (const EffectEntry::Flaw& flaw : flaws_of(harm, report)) sum += flaw.records.count;
             break;
         case Harm::Kind::errors:
             for (const RepeatedError& error : outcome.errors)
@@ -121,18 +155,19 @@ std::vector<CheckRow::Seen> cases_of(const Harm& harm, const Outcome& outcome) {
                 cases.insert(cases.end(), kind.samples.begin(), kind.samples.end());
             }
     } else if (harm.kind == Harm::Kind::failed_sends) {
-        const auto failed = outcome.failed_records.find({harm.who, harm.reason});
-        if (failed == outcome.failed_records.end()) return cases;
-        const std::vector<std::int64_t>& numbers = failed->second;
-        for (std::size_t i = 0; i < numbers.size(); i = 2 * i + 1)
-            cases.push_back({.records = {fmt::format("{}/{}", harm.who, numbers[i])}});
+        const auto& clients = outcome.report.clients;
+        const auto client = std::ranges::find(clients, harm.who, &ClientRow::name);
+        if (client == clients.end() || !client->failures.contains(harm.reason)) return cases;
+        std::size_t seen = 0;
+        client->failures.at(harm.reason).records.for_each([&](const auto&, std::int64_t number) {
+            if (std::has_single_bit(++seen))
+                cases.push_back({.records = {fmt::format("{}/{}", harm.who, number)}});
+        });
     } else if (harm.kind == Harm::Kind::records || harm.kind == Harm::Kind::keys) {
-        for (const AccountEntry& entry : outcome.report.account) {
-            const CountedRecords& some =
-                harm.kind == Harm::Kind::keys ? keys_in(harm, entry) : entry[harm.end];
-            if (entry.topic == harm.topic && !some.example.empty())
-                cases.push_back({.records = {some.example}, .consumer = entry.reader});
-        }
+        for (const EffectEntry::Flaw& flaw : flaws_of(harm, outcome.report))
+            if (flaw.end == harm.end && !flaw.records.example.empty())
+                cases.push_back({.records = {flaw.records.example},
+                                 .consumer = outcome.report.account[flaw.entry].reader});
     }
     return cases;
 }
@@ -146,8 +181,10 @@ bool has_case(const Harm& harm, const CheckRow::Seen& one, const Outcome& outcom
     const std::string sender = sender_of(label);
     const std::int64_t number = number_in(label.substr(label.rfind('/') + 1));
     if (harm.kind == Harm::Kind::failed_sends)
-        return std::ranges::any_of(outcome.failed_records, [&](const auto& failed) {
-            return failed.first.first == sender && contains(failed.second, number);
+        return std::ranges::any_of(outcome.report.clients, [&](const ClientRow& client) {
+            return std::ranges::any_of(client.failures, [&](const auto& failed) {
+                return failed.second.records.contains(sender, number);
+            });
         });
     if (const CheckRow* row = row_of(harm, outcome.report))
         return std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
@@ -155,7 +192,10 @@ bool has_case(const Harm& harm, const CheckRow::Seen& one, const Outcome& outcom
                    (!kind.first.records.empty() && sender_of(kind.first.records.back()) == sender &&
                     contains(kind.numbers, number));
         });
-    return contains(cases_of(harm, outcome), one.records, &CheckRow::Seen::records);
+    if (harm.kind != Harm::Kind::records && harm.kind != Harm::Kind::keys) return false;
+    return std::ranges::any_of(flaws_of(harm, outcome.report), [&](const EffectEntry::Flaw& flaw) {
+        return flaw.records.records.contains(sender, number);
+    });
 }
 
 }  // namespace brokerscope::sim::cause

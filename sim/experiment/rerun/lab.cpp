@@ -20,15 +20,24 @@ Lab::Lab(const Reruns& reruns, const Rerun& original, TryOut try_out, std::uint6
 /// A changed run may take much longer than the original, for example to wait for a longer timeout.
 std::uint64_t Lab::work_max() const { return std::max(3 * original_.work, budget_ / 4); }
 
+/// Options are made for the scenario as it is written out. The user's own file comes first, so that
+/// `run` gives the same figures with them, but it may have a short form that they cannot reach
+/// into.
+std::optional<scenario::Scenario> Lab::changed(const Options& options) const {
+    if (reruns_.load)
+        if (auto own = reruns_.load(options)) return own;
+    auto written = scenario::load(text_, "the rerun", {.sets = options, .seed = scenario().seed});
+    return written ? std::optional(std::move(*written)) : std::nullopt;
+}
+
+bool Lab::accepts(const Options& options) const { return changed(options).has_value(); }
+
 Rerun Lab::perform(const Options& options) const {
     if (!reruns_.run) {
         if (std::optional<Report> report = try_out_(options))
             return {.outcome = {std::move(*report)}, .work = original_.work};
-    } else if (reruns_.load) {
-        if (const auto changed = reruns_.load(options)) return reruns_.run(*changed, work_max());
-    } else if (const auto written =
-                   scenario::load(text_, "the rerun", {.sets = options, .seed = scenario().seed})) {
-        return reruns_.run(*written, work_max());
+    } else if (const auto scenario = changed(options)) {
+        return reruns_.run(*scenario, work_max());
     }
     return {.end = Rerun::End::no_boot};
 }

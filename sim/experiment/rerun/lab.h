@@ -28,6 +28,8 @@ public:
     /// budget. Options that have run before cost nothing.
     const Outcome* run(const Options& options);
     const Outcome* run_scenario(const scenario::Scenario& scenario);
+    /// Whether the scenario is valid with these options.
+    bool accepts(const Options& options) const;
     /// Runs them in parallel where possible, so that `run` has their results.
     void prepare(const std::vector<Options>& all);
     /// How many reruns did not fit the budget.
@@ -36,6 +38,7 @@ public:
 private:
     bool can_afford() const { return left_ >= original_.work / 2; }
     std::uint64_t work_max() const;
+    std::optional<scenario::Scenario> changed(const Options& options) const;
     Rerun perform(const Options& options) const;
     void charge(const Rerun& rerun);
 

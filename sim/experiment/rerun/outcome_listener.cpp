@@ -16,7 +16,7 @@ void OutcomeListener::on_event(const trace::Event& event) {
     if (const auto* phase = std::get_if<trace::RunPhase>(&event.payload))
         is_over_ = phase->phase >= trace::Phase::audit;
     if (is_over_) return;
-    follow_sends(event);
+    measure_latencies(event);
     count_errors(event);
 }
 
@@ -43,13 +43,7 @@ void OutcomeListener::count_work(const trace::Event& event) {
     }
 }
 
-void OutcomeListener::fail(trace::Name client, core::ErrorCode error, std::int64_t record) {
-    const std::pair key(std::string(names_->text(client)), std::string(core::to_string(error)));
-    ++outcome_.failures[key];
-    outcome_.failed_records[key].push_back(record);
-}
-
-void OutcomeListener::follow_sends(const trace::Event& event) {
+void OutcomeListener::measure_latencies(const trace::Event& event) {
     if (std::holds_alternative<trace::NodeStarted>(event.payload)) {
         producers_[event.node].batches.clear();
         producers_[event.node].started = event.time;
@@ -74,14 +68,7 @@ void OutcomeListener::follow_sends(const trace::Event& event) {
         producer.batches.erase(acked->batch);
 
     } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
-        for (const Send& send : producers_[event.node].batches[failed->batch])
-            fail(event.node, failed->error, send.record);
         producers_[event.node].batches.erase(failed->batch);
-    } else if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload)) {
-        for (std::int64_t i = 0; i < refused->count; ++i)
-            fail(event.node, refused->error, refused->record.value + i);
-    } else if (const auto* call = std::get_if<trace::CallAnswered>(&event.payload)) {
-        if (call->error != core::ErrorCode::none) fail(event.node, call->error, call->record.value);
     }
 }
 

@@ -32,8 +32,7 @@ private:
     };
 
     void count_work(const trace::Event& event);
-    void follow_sends(const trace::Event& event);
-    void fail(trace::Name client, core::ErrorCode error, std::int64_t record);
+    void measure_latencies(const trace::Event& event);
     void count_errors(const trace::Event& event);
 
     const trace::NameTable* names_ = nullptr;

@@ -25,10 +25,6 @@ struct RepeatedError {
 struct Outcome {
     Report report;
     std::vector<Stall> stalls = {};
-    /// Failed sends by client and error name.
-    std::map<std::pair<std::string, std::string>, std::int64_t> failures = {};
-    /// The numbers of their records.
-    std::map<std::pair<std::string, std::string>, std::vector<std::int64_t>> failed_records = {};
     std::vector<RepeatedError> errors = {};  ///< the most frequent first
     /// By client and record number: the time from send() to the acknowledgment. It is negative
     /// without one, and while the process is warming up.

@@ -7,12 +7,15 @@ namespace brokerscope::sim {
 RecordClass class_of(RecordEnd end) {
     switch (end) {
         case RecordEnd::once: return RecordClass::once;
+        case RecordEnd::done_but_aborted:
+        case RecordEnd::done_but_rolled_back: return RecordClass::withdrawn;
         case RecordEnd::repeated: return RecordClass::repeated;
         case RecordEnd::failed: return RecordClass::failed;
         case RecordEnd::aborted: return RecordClass::aborted;
         case RecordEnd::ignored:
         case RecordEnd::forgotten: return RecordClass::dropped;
         case RecordEnd::lost: return RecordClass::lost;
+        case RecordEnd::bypassed:
         case RecordEnd::skipped:
         case RecordEnd::rejected:
         case RecordEnd::archived:

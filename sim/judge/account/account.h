@@ -1,6 +1,9 @@
 #pragma once
 // The account of a run: every record that an application meant to send ends in exactly one class
-// for each group that should read it, or for the log if none should.
+// for each group that should read it, or for the log if none should. Each business record also ends
+// in one class for each side effect, whichever groups and topics lead there.
+
+#include "sim/judge/account/record_set.h"
 
 #include <array>
 #include <cstddef>
@@ -23,20 +26,24 @@ enum class RecordClass : std::uint8_t {
     removed,
     waiting,
     unknown,
+    withdrawn,
 };
 inline constexpr auto record_class_names =
     std::to_array<std::string_view>({"once", "repeated", "failed", "aborted", "dropped", "lost",
-                                     "skipped", "removed", "waiting", "unknown"});
+                                     "skipped", "removed", "waiting", "unknown", "withdrawn"});
 
 /// A class, with the detail that the text of a report adds to it.
 enum class RecordEnd : std::uint8_t {
     once,
+    done_but_aborted,      ///< processed once, although its Kafka transaction was aborted
+    done_but_rolled_back,  ///< the same for the database transaction of its row
     repeated,
     failed,
     aborted,
     ignored,    ///< its send failed, and the application did not look
     forgotten,  ///< its application crashed before the send had a result
     lost,
+    bypassed,  ///< its reader chose to start after it
     skipped,
     dead_lettered,
     rejected,  ///< by a share consumer
@@ -52,10 +59,13 @@ enum class RecordEnd : std::uint8_t {
 };
 inline constexpr std::size_t record_end_count = static_cast<std::size_t>(RecordEnd::unobserved) + 1;
 RecordClass class_of(RecordEnd end);
+/// Was it processed at least once?
+constexpr bool is_delivered(RecordEnd end) { return end <= RecordEnd::repeated; }
 
 struct CountedRecords {
     std::int64_t count = 0;
-    std::string example;  ///< `shop/3`; empty if none of them has a number yet
+    std::string example;     ///< `shop/3`; empty if none of them has a number yet
+    RecordSet records = {};  ///< those that have a number; not kept for `once`
 };
 
 struct AccountEntry {
@@ -76,6 +86,9 @@ struct AccountEntry {
 
     CountedRecords redelivered = {};  ///< by a share group, whatever their end
 
+    bool is_restless = false;          ///< the reader was still busy when the time ran out
+    bool has_never_committed = false;  ///< examined only for such a reader
+
     const CountedRecords& operator[](RecordEnd end) const {
         return ends[static_cast<std::size_t>(end)];
     }
@@ -84,5 +97,43 @@ struct AccountEntry {
 
 /// Ordered by topic, as the scenario declares them. A topic without records has no entry.
 using Account = std::vector<AccountEntry>;
+
+/// The business records that are meant for one piece of work: a named side effect in all groups,
+/// the unnamed work of one group, or a log that nobody reads. Guarantees are judged on these.
+struct EffectEntry {
+    enum class Role : std::uint8_t {
+        final,
+        processor,  ///< it only passes records on, so other entries show what became of them
+        observer,   ///< it only polls records that another consumer processes
+    };
+    /// Records with one kind of defect, and the entry of the account in which that was decided.
+    struct Flaw {
+        enum class Kind : std::uint8_t {
+            records,  ///< that ended as `end`
+            stale_keys,
+            stale_end,
+            split_keys,
+            late_for_key,  ///< among the effects of several readers, which no check compares
+            late,          ///< likewise, for a total order
+        };
+        Kind kind = Kind::records;
+        std::size_t entry = 0;
+        RecordEnd end = RecordEnd::once;
+        CountedRecords records = {};
+    };
+
+    /// Only counts. Its topic is the one that the records were sent to, or empty for several.
+    AccountEntry sum;
+    Role role = Role::final;
+    std::vector<std::string> readers = {};  ///< the groups, consumers or services that do the work
+    std::vector<std::size_t> entries = {};  ///< of the account: theirs, and those upstream
+    std::vector<Flaw> flaws = {};
+    bool has_several_paths = false;  ///< records get there through several groups or topics
+    bool repeats_a_key = false;      ///< examined only if the scenario expects an order by key
+
+    bool is_shared() const { return readers.size() > 1; }
+};
+
+using Effects = std::vector<EffectEntry>;
 
 }  // namespace brokerscope::sim

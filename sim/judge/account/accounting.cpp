@@ -1,8 +1,9 @@
 #include "sim/judge/account/accounting.h"
 
-#include "sim/judge/account/intended_records.h"
+#include "sim/judge/account/effects.h"
 #include "sim/judge/account/last_effects.h"
-#include "sim/judge/account/reader_ends.h"
+#include "sim/judge/account/listing.h"
+#include "sim/scenario/guarantee_checks.h"
 
 #include <algorithm>
 #include <ranges>
@@ -11,174 +12,91 @@ namespace brokerscope::sim {
 
 namespace {
 
-class Accountant {
-public:
-    Accountant(const scenario::Scenario& scenario, const Judgement& judgement,
-               const Evidence& evidence, const CheckResults& checks, const Incidents& incidents,
-               std::span<const FaultRow> faults)
-        : scenario_(scenario),
-          evidence_(evidence),
-          checks_(checks),
-          sends_(scenario, evidence, incidents, checks),
-          records_(intended_records(scenario, evidence, sends_, faults)),
-          expects_order_(judgement.expected.contains(check_name(Check::order_key)) ||
-                         judgement.expected.contains(check_name(Check::order_global))),
-          is_read_(records_.by_partition.size()) {}
+void describe_work(const Sections& sections, const Section& section, AccountEntry& entry) {
+    if (section.topic.empty()) entry.work = AccountEntry::Work::called;
+    if (section.workers.empty()) return;
+    const Scope& scope = section.workers.front()->scope();
+    entry.work = scope.rule.processes ? AccountEntry::Work::processed : AccountEntry::Work::polled;
+    if (section.workers.size() == 1) entry.effect = scope.rule.effect;
+    for (const ReaderEnds* worker : section.workers)
+        for (const trace::Name node : worker->scope().rule.nodes)
+            entry.is_restless |= sections.incidents.busy_at_end.contains(node);
+    entry.has_never_committed =
+        entry.is_restless && scope.rule.is_group && !scope.rule.is_share &&
+        scope.state != nullptr &&
+        std::ranges::all_of(scope.state->partitions | std::views::values,
+                            [](const auto& progress) { return progress.commits.empty(); });
+}
 
-    /// `scopes` also has the parts of a group whose members do different work.
-    void add_reader(const Scope& group, std::span<const Scope> scopes) {
-        const bool is_real = std::ranges::any_of(group.rule.nodes, [&](trace::Name node) {
-            return scenario_.is_real(evidence_.names.text(node));
-        });
-        std::vector<ReaderEnds> parts;
-        for (const Scope& scope : group.rule.parts.empty() ? std::span(&group, 1) : scopes)
-            if (&scope == &group ? group.rule.parts.empty() : scope.whole == &group.rule)
-                parts.emplace_back(evidence_, scope, sends_, checks_, is_real);
-        PartitionsByTopic topics;
-        for (const trace::Partition partition : group.rule.assigned)
-            topics[evidence_.names.text(partition.topic)];
-        for (const PartitionIndex partition : group.partitions) {
-            topics[topic_of(partition)].push_back(partition);
-            is_read_[partition] = true;
-        }
-        for (const auto& [topic, partitions] : topics) {
-            read_topics_.insert(topic);
-            AccountEntry entry = start_entry(topic);
-            entry.reader = group.name;
-            add_reads(workers_for(topic, parts), partitions, is_real, entry);
-            finish_entry(std::move(entry), partitions);
-        }
+AccountEntry entry_of(const Sections& sections, const Section& section, bool expects_order) {
+    const Evidence& evidence = sections.evidence;
+    AccountEntry entry{.topic = section.topic, .reader = section.reader};
+    describe_work(sections, section, entry);
+    entry.total = sections.total_of(section);
+    for (const UnbatchedRecords& some : section.unbatched)
+        count_records(entry.ends[std::to_underlying(some.end)], some);
+    sections.for_each_row(section, [&](RecordSlot record, RecordEnd end, const ReaderEnds* worker) {
+        CountedRecords& counted = entry.ends[std::to_underlying(end)];
+        // Nearly all records end so, and nothing asks which.
+        if (end == RecordEnd::once && counted.count > 0)
+            ++counted.count;
+        else
+            count_record(counted, evidence, record);
+        if (worker != nullptr && worker->was_redelivered(record))
+            count_record(entry.redelivered, evidence, record);
+    });
+    entry.ends[std::to_underlying(RecordEnd::once)].records = {};
+    if (expects_order || entry[RecordEnd::repeated].count > 0) {
+        if (section.workers.empty()) judge_last_writes(evidence, section.partitions, entry);
+        for (const ReaderEnds* worker : section.workers)
+            if (!worker->is_real())
+                judge_last_effects(evidence, worker->scope(), section.partitions, entry);
     }
-
-    /// Adds the records that no reader is assigned.
-    Account finish() && {
-        PartitionsByTopic topics;
-        for (const std::string& topic : records_.unbatched | std::views::keys) topics[topic];
-        for (PartitionIndex partition = 0; partition < is_read_.size(); ++partition)
-            if (!is_read_[partition]) topics[topic_of(partition)].push_back(partition);
-        for (const auto& [topic, partitions] : topics) add_log(topic, partitions);
-        std::map<std::string_view, std::size_t> declared;
-        for (const scenario::Topic& topic : scenario_.cluster.topics)
-            declared.emplace(topic.name, declared.size());
-        std::ranges::stable_sort(account_, {}, [&](const AccountEntry& entry) {
-            const auto known = declared.find(entry.topic);
-            return known == declared.end() ? declared.size() : known->second;
-        });
-        return std::move(account_);
+    std::int64_t classified = 0;
+    for (CountedRecords& counted : entry.ends) {
+        classified += counted.count;
+        counted.records.close();
     }
-
-private:
-    using PartitionsByTopic = std::map<std::string_view, std::vector<PartitionIndex>>;
-    using Workers = std::vector<const ReaderEnds*>;
-
-    std::string_view topic_of(PartitionIndex partition) const {
-        return evidence_.names.text(evidence_.history.partitions()[partition].topic);
-    }
-
-    AccountEntry start_entry(std::string_view topic) const {
-        const auto unbatched = records_.unbatched.find(topic);
-        AccountEntry entry =
-            unbatched == records_.unbatched.end() ? AccountEntry{} : unbatched->second;
-        entry.topic = topic;
-        return entry;
-    }
-
-    void finish_entry(AccountEntry entry, std::span<const PartitionIndex> partitions) {
-        for (const PartitionIndex partition : partitions)
-            entry.total += records_.by_partition[partition].count;
-        std::int64_t classified = 0;
-        for (std::size_t i = 0; i < record_class_names.size(); ++i)
-            classified += entry.count(static_cast<RecordClass>(i));
-        ASSERT(classified == entry.total, "every record must be in exactly one class");
-        if (entry.total > 0) account_.push_back(std::move(entry));
-    }
-
-    void count(AccountEntry& entry, RecordEnd end, RecordSlot record) const {
-        count_record(entry.ends[static_cast<std::size_t>(end)], evidence_, record);
-    }
-
-    bool examines_order(const AccountEntry& entry) const {
-        return expects_order_ || entry[RecordEnd::repeated].count > 0;
-    }
-
-    /// The parts of a group that read the topic. Polls count only if none of them processes it.
-    Workers workers_for(std::string_view topic, const std::vector<ReaderEnds>& parts) const {
-        Workers workers;
-        for (const ReaderEnds& part : parts)
-            if (std::ranges::any_of(part.scope().rule.assigned, [&](trace::Partition partition) {
-                    return evidence_.names.text(partition.topic) == topic;
-                }))
-                workers.push_back(&part);
-        const auto only_polls = [](const ReaderEnds* one) { return !one->scope().rule.processes; };
-        if (!std::ranges::all_of(workers, only_polls)) std::erase_if(workers, only_polls);
-        ASSERT(!workers.empty());
-        return workers;
-    }
-
-    void add_reads(const Workers& workers, std::span<const PartitionIndex> partitions, bool is_real,
-                   AccountEntry& entry) const {
-        const ScopeRule& rule = workers.front()->scope().rule;
-        entry.work = rule.processes ? AccountEntry::Work::processed : AccountEntry::Work::polled;
-        if (workers.size() == 1) entry.effect = rule.effect;
-        for (const PartitionIndex partition : partitions) {
-            Workers assigned = workers;
-            std::erase_if(assigned, [&](const ReaderEnds* one) {
-                return !one->scope().partitions.contains(partition);
-            });
-            if (assigned.empty()) assigned = workers;
-            records_.for_each(partition, [&](RecordSlot record) {
-                // Every side effect has to happen, so the worst one counts.
-                RecordEnd worst = RecordEnd::once;
-                for (const ReaderEnds* worker : assigned)
-                    worst = std::max(worst, worker->of(record));
-                count(entry, worst, record);
-                if (assigned.front()->was_redelivered(record))
-                    count_record(entry.redelivered, evidence_, record);
-            });
-        }
-        if (is_real || !examines_order(entry)) return;
-        for (const ReaderEnds* worker : workers)
-            judge_last_effects(evidence_, worker->scope(), partitions, entry);
-    }
-
-    void add_log(std::string_view topic, std::span<const PartitionIndex> partitions) {
-        AccountEntry entry = read_topics_.contains(topic)
-                                 ? AccountEntry{.topic = std::string(topic)}
-                                 : start_entry(topic);
-        if (topic.empty()) entry.work = AccountEntry::Work::called;
-        for (const PartitionIndex partition : partitions)
-            records_.for_each(partition, [&](RecordSlot record) {
-                const bool is_repeated = evidence_.occurrences(record).count > 1 ||
-                                         records_.emitted_again.contains(record);
-                count(entry, is_repeated ? RecordEnd::repeated : sends_.of(record), record);
-            });
-        if (examines_order(entry)) judge_last_writes(evidence_, partitions, entry);
-        finish_entry(std::move(entry), partitions);
-    }
-
-    const scenario::Scenario& scenario_;
-    const Evidence& evidence_;
-    const CheckResults& checks_;
-    SendEnds sends_;
-    IntendedRecords records_;
-    bool expects_order_;
-    std::vector<bool> is_read_;  ///< by partition
-    std::set<std::string_view> read_topics_;
-    Account account_;
-};
+    ASSERT(classified == entry.total, "every record must be in exactly one class");
+    for (CountedRecords* counted :
+         {&entry.stale_keys, &entry.stale_end, &entry.split_keys, &entry.redelivered})
+        counted->records.close();
+    return entry;
+}
 
 }  // namespace
 
-ChecksAndAccount check_and_account(const scenario::Scenario& scenario, const Judgement& judgement,
-                                   const Incidents& incidents, std::span<const FaultRow> faults) {
+ChecksAndAccount check_and_account(const Judgement& judgement, const RunRecord& run,
+                                   std::span<const FaultRow> faults, RecordList* list) {
     const Evidence evidence(judgement);
-    const std::vector<Scope> scopes = scopes_with_parts(judgement);
-    ChecksAndAccount result{.checks = judge(judgement, evidence, scopes)};
-    Accountant accountant(scenario, judgement, evidence, result.checks, incidents, faults);
-    for (const Scope& scope : scopes)
-        if (scope.whole == nullptr) accountant.add_reader(scope, scopes);
-    result.account = std::move(accountant).finish();
-    return result;
+    std::vector<Scope> scopes = scopes_with_parts(judgement);
+    const bool asks_total_order = scenario::asks_for_total_order(run.scenario);
+    CheckResults checks;
+    if (list != nullptr)
+        for (const CheckInfo& info : check_table)
+            checks[info.name].keeps_cases = info.check != Check::order_global || asks_total_order;
+    judge(judgement, evidence, scopes, checks);
+    for (Scope& scope : scopes_with_parts(judgement, judgement.absent))
+        scopes.push_back(std::move(scope));
+
+    const Sections sections(run.scenario, evidence, scopes, checks, run.incidents, faults);
+    std::vector<EffectDetails> details;
+    const EffectOptions options{
+        .expects_key_order = judgement.expected.contains(check_name(Check::order_key)),
+        .expects_total_order = judgement.expected.contains(check_name(Check::order_global)),
+        .details = list != nullptr ? &details : nullptr};
+    Account account;
+    for (const Section& section : sections.all())
+        if (section.entry != SIZE_MAX)
+            account.push_back(entry_of(sections, section,
+                                       options.expects_key_order || options.expects_total_order));
+    Effects effects = effects_of(sections, account, options);
+    if (list != nullptr) {
+        list_records({sections, run, checks, effects, details}, *list);
+        for (CheckResult& result : checks | std::views::values)
+            for (CheckResult::Tally& tally : result.kinds | std::views::values) tally.cases = {};
+    }
+    return {std::move(checks), std::move(account), std::move(effects)};
 }
 
 }  // namespace brokerscope::sim

@@ -4,19 +4,22 @@
 #include "sim/events/fault_row.h"
 #include "sim/judge/account/account.h"
 #include "sim/judge/check/checks.h"
-#include "sim/judge/guarantee/incidents.h"
-#include "sim/scenario/scenario.h"
+#include "sim/judge/guarantee/run_record.h"
 
 #include <span>
 
 namespace brokerscope::sim {
 
+class RecordList;
+
 struct ChecksAndAccount {
     CheckResults checks;
     Account account;
+    Effects effects;
 };
 
-ChecksAndAccount check_and_account(const scenario::Scenario& scenario, const Judgement& judgement,
-                                   const Incidents& incidents, std::span<const FaultRow> faults);
+/// Also fills `list` unless it is null, which costs time and memory for every record.
+ChecksAndAccount check_and_account(const Judgement& judgement, const RunRecord& run,
+                                   std::span<const FaultRow> faults, RecordList* list = nullptr);
 
 }  // namespace brokerscope::sim

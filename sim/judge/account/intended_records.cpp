@@ -68,7 +68,7 @@ public:
         for (RecordSlot record{index.value_or(0), 1}; record.n <= count; ++record.n) {
             const RecordState& state = history_.state(record);
             if (client.consumer && history_.origin(record) != record) {
-                add_attempt(record, client.consumer->process);
+                add_attempt(record, client);
             } else if (state.batched) {
                 Planned*& planned = by_partition[state.partition];
                 if (planned == nullptr) planned = &plan[topic_of(state.partition)];
@@ -83,7 +83,7 @@ public:
                 without_topic.push_back(record);
             }
         }
-        add_rest(plan, without_topic);
+        add_rest(client.id, plan, without_topic);
     }
 
     IntendedRecords finish() && {
@@ -91,7 +91,7 @@ public:
             if (history_.state(record).batched)
                 add_batched(record);
             else
-                add_unbatched(result.first, ends_.of(record), record);
+                add_unbatched(std::get<std::string_view>(result), ends_.of(record), record);
         }
         return std::move(found_);
     }
@@ -110,14 +110,22 @@ private:
         ++ranges.back().count;
     }
 
-    CountedRecords& room_for(std::string_view topic, RecordEnd end, std::int64_t count) {
-        AccountEntry& entry = found_.unbatched[std::string(topic)];
-        entry.total += count;
-        return entry.ends[static_cast<std::size_t>(end)];
+    void add_unbatched(std::string_view topic, UnbatchedRecords some) {
+        std::vector<UnbatchedRecords>& all = found_.unbatched[std::string(topic)];
+        const auto goes_on = [&](const UnbatchedRecords& last) {
+            return last.client == some.client && last.client_index == some.client_index &&
+                   last.end == some.end &&
+                   some.first == (last.first == 0 ? 0 : last.first + last.count);
+        };
+        if (!all.empty() && goes_on(all.back()))
+            all.back().count += some.count;
+        else
+            all.push_back(std::move(some));
     }
 
     void add_unbatched(std::string_view topic, RecordEnd end, RecordSlot record) {
-        count_record(room_for(topic, end, 1), evidence_, record);
+        add_unbatched(topic,
+                      {std::string(client_of(evidence_, record)), record.client, record.n, 1, end});
     }
 
     /// A row names the topic of a record that got into no batch. Returns the numbers of those.
@@ -135,7 +143,8 @@ private:
             if (record && history_.state(record).sent != trace::no_event)
                 add_unbatched(planned->first, ends_.of(record), record);
             else
-                ++room_for(planned->first, ends_.of_row(client, id, row), 1).count;
+                add_unbatched(planned->first,
+                              {client.id, {}, id.number, 1, ends_.of_row(client, id, row)});
         }
         return numbers;
     }
@@ -147,12 +156,18 @@ private:
         return static_cast<int>(std::ranges::find(order, end) - order.begin());
     }
 
-    void add_attempt(RecordSlot record, const scenario::Process& process) {
+    void add_attempt(RecordSlot record, const scenario::Client& client) {
+        const scenario::Process& process = client.consumer->process;
         const RecordState& state = history_.state(record);
         std::string_view topic = is_emitted(history_, record) ? process.emit : process.dead_letter;
         if (state.batched) topic = topic_of(state.partition);
+        // Each group that fails to process a record writes its own dead letter.
+        const std::string group = client.consumer->group();
+        const std::string writer = is_emitted(history_, record) ? ""
+                                   : group.empty()              ? client.id
+                                                                : group;
         const auto [best, is_first] =
-            results_.try_emplace({topic, history_.origin(record)}, record);
+            results_.try_emplace({topic, history_.origin(record), writer}, record);
         if (is_first) return;
         const RecordEnd end = ends_.of(record);
         if (progress_of(end) < progress_of(ends_.of(best->second)))
@@ -163,7 +178,7 @@ private:
 
     /// No event has the topic of a record that send() rejected, so such records go to the topics
     /// that lack some. If that would be a guess about their classes, they are unknown.
-    void add_rest(SendPlan& plan, std::span<const RecordSlot> rejected) {
+    void add_rest(const std::string& client, SendPlan& plan, std::span<const RecordSlot> rejected) {
         std::erase_if(plan,
                       [](const auto& one) { return one.second.left <= 0 && !one.second.is_open; });
         std::int64_t lacking = 0;
@@ -180,15 +195,18 @@ private:
             const bool takes_all = --topics_left == 0;
             for (; !rejected.empty() && (planned.left > 0 || takes_all); --planned.left) {
                 const RecordEnd end = is_guess ? RecordEnd::unobserved : ends_.of(rejected.front());
-                if (plan.size() == 1)
-                    add_unbatched(topic, end, rejected.front());
+                if (is_guess)
+                    add_unbatched(topic, {client, {}, 0, 1, end});
                 else
-                    ++room_for(topic, end, 1).count;
+                    add_unbatched(topic, end, rejected.front());
                 rejected = rejected.subspan(1);
             }
             if (planned.left > 0)
-                room_for(topic, is_guess ? RecordEnd::unobserved : RecordEnd::unsent, planned.left)
-                    .count += planned.left;
+                add_unbatched(topic, {client,
+                                      {},
+                                      0,
+                                      planned.left,
+                                      is_guess ? RecordEnd::unobserved : RecordEnd::unsent});
         }
     }
 
@@ -196,11 +214,19 @@ private:
     const ClientHistory& history_;
     const SendEnds& ends_;
     std::set<RecordSlot> called_again_;
-    std::map<std::pair<std::string_view, RecordSlot>, RecordSlot> results_;  ///< by topic and input
+    /// By topic, input and the group that wrote a dead letter.
+    std::map<std::tuple<std::string_view, RecordSlot, std::string>, RecordSlot> results_;
     IntendedRecords found_;
 };
 
 }  // namespace
+
+void count_records(CountedRecords& counted, const UnbatchedRecords& some) {
+    counted.count += some.count;
+    if (some.first == 0) return;
+    counted.records.add(some.client, some.first, some.count);
+    if (counted.example.empty()) counted.example = some.client + "/" + std::to_string(some.first);
+}
 
 IntendedRecords intended_records(const scenario::Scenario& scenario, const Evidence& evidence,
                                  const SendEnds& ends, std::span<const FaultRow> faults) {

@@ -12,6 +12,17 @@
 
 namespace brokerscope::sim {
 
+/// Consecutive records of one client that got into no batch, so they end alike for every reader.
+struct UnbatchedRecords {
+    std::string client;
+    std::optional<ClientIndex> client_index;  ///< only if the history has these very records
+    std::int64_t first = 0;                   ///< 0: they have no numbers, or those are not known
+    std::int64_t count = 0;
+    RecordEnd end = RecordEnd::unsent;
+};
+
+void count_records(CountedRecords& counted, const UnbatchedRecords& some);
+
 struct IntendedRecords {
     /// Consecutive records of one client.
     struct Range {
@@ -28,8 +39,8 @@ struct IntendedRecords {
     std::vector<InPartition> by_partition;
     /// Results of which several attempts are in the log.
     std::set<RecordSlot> emitted_again;
-    /// The others, which end in the same way for every reader. Direct calls have the empty topic.
-    std::map<std::string, AccountEntry, std::less<>> unbatched;
+    /// The others, by topic. Direct calls have the empty topic.
+    std::map<std::string, std::vector<UnbatchedRecords>, std::less<>> unbatched;
 
     void for_each(PartitionIndex partition, auto&& visit) const {
         for (const Range& range : by_partition[partition].ranges)

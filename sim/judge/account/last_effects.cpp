@@ -49,18 +49,32 @@ void find_stale(const Evidence& evidence, const auto& for_each, AccountEntry& en
 void judge_last_effects(const Evidence& evidence, const Scope& scope,
                         std::span<const PartitionIndex> partitions, AccountEntry& entry) {
     const auto for_each = [&](auto&& visit) {
-        const auto on_effect = [&](RecordSlot record, const Effect& effect) {
+        for_each_work(evidence, scope, [&](RecordSlot record, const Effect& effect) {
             visit(evidence.history.made_as(record).key, record,
                   std::ranges::binary_search(partitions, effect.partition));
-        };
-        if (!scope.rule.processes)
-            for_each_poll(evidence, scope, on_effect);
-        else if (scope.rule.emits && scope.rule.effect.empty())
-            for_each_output(evidence, scope, on_effect);
-        else
-            scope.for_each_effect(on_effect);
+        });
     };
     find_stale(evidence, for_each, entry);
+}
+
+void judge_last_effects(const Evidence& evidence, std::span<const RecordEffect> effects,
+                        AccountEntry& entry) {
+    const auto for_each = [&](auto&& visit) {
+        for (const RecordEffect& one : effects)
+            visit(evidence.history.made_as(one.record).key, one.record, true);
+    };
+    find_stale(evidence, for_each, entry);
+}
+
+std::vector<RecordEffect> effects_in_order(const Evidence& evidence,
+                                           std::span<const Scope* const> scopes) {
+    std::vector<RecordEffect> effects;
+    for (const Scope* scope : scopes)
+        for_each_work(evidence, *scope, [&](RecordSlot record, const Effect& effect) {
+            effects.push_back({record, effect});
+        });
+    std::ranges::stable_sort(effects, {}, [](const RecordEffect& one) { return one.effect.event; });
+    return effects;
 }
 
 void judge_last_writes(const Evidence& evidence, std::span<const PartitionIndex> partitions,

@@ -9,9 +9,16 @@
 
 namespace brokerscope::sim {
 
+/// What `for_each_work` gives for each of them, merged by event.
+std::vector<RecordEffect> effects_in_order(const Evidence& evidence,
+                                           std::span<const Scope* const> scopes);
+
 /// Adds to `stale_keys` and `stale_end`, for the last effects that are in `partitions`.
 void judge_last_effects(const Evidence& evidence, const Scope& scope,
                         std::span<const PartitionIndex> partitions, AccountEntry& entry);
+/// The same for the effects of several readers.
+void judge_last_effects(const Evidence& evidence, std::span<const RecordEffect> effects,
+                        AccountEntry& entry);
 /// The same for logs that nobody reads. Also finds `split_keys`.
 void judge_last_writes(const Evidence& evidence, std::span<const PartitionIndex> partitions,
                        AccountEntry& entry);

@@ -24,6 +24,10 @@ ReaderEnds::ReaderEnds(const Evidence& evidence, const Scope& scope, const SendE
             if (entry.record) expired_.mark(evidence.history.origin(entry.record));
         });
     if (scope.state == nullptr) return;
+    if (scope.rule.emits && !scope.rule.effect.empty()) {
+        RecordMarks& effected = effected_.emplace(evidence.history);
+        scope.for_each_effect([&](RecordSlot record, const Effect&) { effected.mark(record); });
+    }
     for (const auto& [output, input] : scope.state->outputs)
         if (!is_emitted(evidence.history, output) && evidence.is_kept(output))
             dead_lettered_.mark(evidence.history.origin(output));
@@ -75,12 +79,36 @@ RecordEnd ReaderEnds::of(RecordSlot record) const {
     }
     if (done_.has(origin)) {
         if (is_real_) return RecordEnd::fetched;
-        return repeated_.has(origin) ? RecordEnd::repeated : RecordEnd::once;
+        return repeated_.has(origin) ? RecordEnd::repeated : sends_.if_processed(record);
     }
-    if (skipped_.has(origin))
-        return dead_lettered_.has(origin) ? RecordEnd::dead_lettered : RecordEnd::skipped;
+    if (skipped_.has(origin)) {
+        if (dead_lettered_.has(origin)) return RecordEnd::dead_lettered;
+        return is_bypassed(record) ? RecordEnd::bypassed : RecordEnd::skipped;
+    }
     const RecordEnd sent = sends_.of(record);
     return sent == RecordEnd::once ? unread(record) : sent;
+}
+
+int ReaderEnds::times(RecordSlot origin) const {
+    if (is_real_ || !(effected_ ? *effected_ : done_).has(origin)) return 0;
+    return repeated_.has(origin) ? 2 : 1;
+}
+
+/// Did the application choose to start after the record? A group expects to resume where it was, so
+/// for it auto.offset.reset=latest is no such choice.
+bool ReaderEnds::is_bypassed(RecordSlot record) const {
+    const Copies& copies = evidence_.occurrences(record);
+    if (scope_.state == nullptr || scope_.rule.is_share || is_real_) return false;
+    const auto progress = scope_.state->partitions.find(copies.first_partition);
+    if (progress == scope_.state->partitions.end()) return false;
+    const auto start = std::ranges::find_if(progress->second.resets, [](const PositionReset& one) {
+        return one.to >= core::Offset{0};
+    });
+    if (start == progress->second.resets.end() || copies.first >= start->to) return false;
+    const std::string_view policy = evidence_.names.text(start->policy);
+    if (policy == "latest" || policy == "end")
+        return !scope_.rule.is_group && scope_.rule.effect.empty();
+    return policy == "seek" || policy == "time";
 }
 
 /// The record was readable, and the reader has neither processed nor skipped it.

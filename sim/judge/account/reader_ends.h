@@ -14,7 +14,10 @@ public:
 
     /// Pre: the record got into a batch.
     RecordEnd of(RecordSlot record) const;
+    /// How often it did its work for a business record. 2 stands for more, too.
+    int times(RecordSlot origin) const;
     const Scope& scope() const { return scope_; }
+    bool is_real() const { return is_real_; }
     bool was_redelivered(RecordSlot record) const;
 
 private:
@@ -23,6 +26,7 @@ private:
     void note_polls();
     void note_violations(const CheckResults& checks);
     RecordEnd unread(RecordSlot record) const;
+    bool is_bypassed(RecordSlot record) const;
 
     const Evidence& evidence_;
     const Scope& scope_;
@@ -30,6 +34,8 @@ private:
     bool is_real_;
     // All by origin, since a result or a dead letter stands for its input.
     RecordMarks done_, repeated_, skipped_, expired_, dead_lettered_;
+    /// Only for a processor with a side effect, which can happen although its result is missing.
+    std::optional<RecordMarks> effected_;
 };
 
 }  // namespace brokerscope::sim

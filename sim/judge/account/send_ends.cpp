@@ -8,9 +8,9 @@ namespace brokerscope::sim {
 
 void count_record(CountedRecords& counted, const Evidence& evidence, RecordSlot record) {
     ++counted.count;
-    if (!counted.example.empty()) return;
-    const trace::Name client = evidence.history.clients()[record.client].name;
-    counted.example = fmt::format("{}/{}", evidence.names.text(client), record.n);
+    const std::string_view client = client_of(evidence, record);
+    counted.records.add(client, record.n);
+    if (counted.example.empty()) counted.example = fmt::format("{}/{}", client, record.n);
 }
 
 SendEnds::SendEnds(const scenario::Scenario& scenario, const Evidence& evidence,
@@ -19,11 +19,23 @@ SendEnds::SendEnds(const scenario::Scenario& scenario, const Evidence& evidence,
       history_(evidence.history),
       incidents_(incidents),
       in_flight_(history_),
-      aborted_(history_) {
+      aborted_(history_),
+      behind_abort_(history_),
+      has_withdrawals_(history_.transactions().is_used() ||
+                       std::ranges::any_of(scenario.clients, [](const scenario::Client& client) {
+                           return client.producer && !client.producer->database.empty();
+                       })) {
     clients_.reserve(history_.clients().size());
     for (const ClientState& client : history_.clients())
         clients_.push_back(scenario.client(evidence.names.text(client.name)));
     for (const BatchState& batch : history_.batches()) note_batch(batch);
+    for (const TransactionFates::Part& part : evidence.fates().parts()) {
+        if (part.batch == core::FlatMap::none || part.fate() != TransactionFates::Fate::aborted)
+            continue;
+        for (std::int32_t i = 0; i < history_.batches()[part.batch].records.count(); ++i)
+            if (const RecordSlot record = history_.record_in(part.batch, i))
+                behind_abort_.mark(record);
+    }
     for_each_violation(
         history_, checks.at(check_name(Check::lost_effect)), [](const auto&) { return true; },
         [&](const CheckResult::Tally& tally, RecordSlot record) {
@@ -48,11 +60,40 @@ void SendEnds::note_batch(const BatchState& batch) {
             (is_aborted ? aborted_ : in_flight_).mark({batch.client, n});
 }
 
-bool SendEnds::has_crashed(trace::Name node, trace::EventId since) const {
+const ProcessEnd* SendEnds::end_after(trace::Name node, trace::EventId since) const {
     const auto ends = incidents_.process_ends.find(node);
-    if (ends == incidents_.process_ends.end()) return false;
+    if (ends == incidents_.process_ends.end()) return nullptr;
     const auto next = std::ranges::upper_bound(ends->second, since, {}, &ProcessEnd::event);
-    return next != ends->second.end() && next->crashed;
+    return next == ends->second.end() ? nullptr : &*next;
+}
+
+bool SendEnds::is_aborted(RecordSlot record) const {
+    const RecordState& state = history_.state(record);
+    if (state.acked != trace::no_event) return false;
+    // A record that was sent again may have been committed before its application learned that.
+    if (evidence_.is_kept(record)) return aborted_.has(record) && state.sends == 1;
+    return aborted_.has(record) || behind_abort_.has(record);
+}
+
+bool SendEnds::is_rolled_back(RecordSlot record) const {
+    const scenario::Client* client = clients_[record.client];
+    const RecordState& state = history_.state(record);
+    if (client == nullptr || !client->producer || !state.batched) return false;
+    const trace::Name topic = history_.partitions()[state.partition].topic;
+    if (std::ranges::count(client->producer->database, evidence_.names.text(topic),
+                           &scenario::DatabaseSpec::topic) == 0)
+        return false;
+    const trace::Name node = history_.clients()[record.client].name;
+    const auto row = history_.own_rows().find({node, topic, record.n});
+    // The end of a process rolls back the row that it had not committed yet.
+    if (row == history_.own_rows().end()) return end_after(node, state.sent) != nullptr;
+    return row->second.written == trace::no_event;
+}
+
+RecordEnd SendEnds::withdrawal_of(RecordSlot record) const {
+    const RecordSlot origin = history_.origin(record);
+    if (is_aborted(record) || is_aborted(origin)) return RecordEnd::done_but_aborted;
+    return is_rolled_back(origin) ? RecordEnd::done_but_rolled_back : RecordEnd::once;
 }
 
 RecordEnd SendEnds::of(RecordSlot record) const {
@@ -98,7 +139,8 @@ RecordEnd SendEnds::undelivered(RecordSlot record, const scenario::ProducerSpec&
     if (is_in_outbox(record, producer)) return RecordEnd::uncommitted;
     const bool has_failed = state.failed || state.unknown || is_aborted;
     if (has_failed && producer.on_failure == scenario::OnFailure::ignore) return RecordEnd::ignored;
-    const bool crashed = has_crashed(client.name, state.sent);
+    const ProcessEnd* end = end_after(client.name, state.sent);
+    const bool crashed = end != nullptr && end->crashed;
     // An exit with an error reports nothing about the records of an earlier process.
     if (record.n <= client.sent_before_stop && (has_failed || !crashed)) return handled;
     const bool will_resend = history_.is_running(client.name)
@@ -129,8 +171,10 @@ RecordEnd SendEnds::of_row(const scenario::Client& client, const OwnRowId& id,
     };
     const bool is_kept =
         client.producer && std::ranges::any_of(client.producer->database, is_outbox);
-    return !is_kept && has_crashed(id.client, row.written) ? RecordEnd::forgotten
-                                                           : RecordEnd::unsent;
+    // After a clean shutdown too, the next process knows nothing of it.
+    const ProcessEnd* end = end_after(id.client, row.written);
+    const bool is_forgotten = end != nullptr && (end->crashed || !history_.stopped_by(id.client));
+    return !is_kept && is_forgotten ? RecordEnd::forgotten : RecordEnd::unsent;
 }
 
 }  // namespace brokerscope::sim

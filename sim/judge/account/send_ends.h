@@ -19,6 +19,10 @@ public:
 
     /// `once` if consumers could read the record at some time.
     RecordEnd of(RecordSlot record) const;
+    /// The end of a record that was processed once: `once`, unless it should not exist.
+    RecordEnd if_processed(RecordSlot record) const {
+        return has_withdrawals_ ? withdrawal_of(record) : RecordEnd::once;
+    }
     /// For a record of `client` that never got to send(), but has a row in its database.
     RecordEnd of_row(const scenario::Client& client, const OwnRowId& id, const OwnRow& row) const;
     /// False for a spare instance that nothing started.
@@ -30,7 +34,11 @@ private:
     RecordEnd undelivered(RecordSlot record, const scenario::ProducerSpec& producer) const;
     RecordEnd undelivered_output(RecordSlot record) const;
     bool is_in_outbox(RecordSlot record, const scenario::ProducerSpec& producer) const;
-    bool has_crashed(trace::Name node, trace::EventId since) const;
+    RecordEnd withdrawal_of(RecordSlot record) const;
+    bool is_aborted(RecordSlot record) const;
+    bool is_rolled_back(RecordSlot record) const;
+    /// Null if the process that ran at `since` still runs.
+    const ProcessEnd* end_after(trace::Name node, trace::EventId since) const;
     void note_batch(const BatchState& batch);
 
     const Evidence& evidence_;
@@ -39,7 +47,9 @@ private:
     std::vector<const scenario::Client*> clients_;  ///< by client index; null if unknown
     RecordMarks in_flight_;                         ///< in a process that still runs
     RecordMarks aborted_;                           ///< as its application was told
-    std::map<std::string, RecordMarks> passed_;     ///< by group: inputs that it left unprocessed
+    RecordMarks behind_abort_;                      ///< a marker aborted a copy of it
+    bool has_withdrawals_ = false;  ///< the run has transactions, in Kafka or in a database
+    std::map<std::string, RecordMarks> passed_;  ///< by group: inputs that it left unprocessed
 };
 
 /// Calls `visit(tally, record)` for the last record of each violation that `wants(kind)`.
@@ -50,6 +60,10 @@ void for_each_violation(const ClientHistory& history, const CheckResult& result,
             for (const std::int64_t number : tally.numbers)
                 if (const RecordSlot record = history.record_of(kind.producer, number))
                     visit(tally, record);
+}
+
+inline std::string_view client_of(const Evidence& evidence, RecordSlot record) {
+    return evidence.names.text(evidence.history.clients()[record.client].name);
 }
 
 /// Counts one more record, and keeps the first as the example.

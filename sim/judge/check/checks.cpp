@@ -31,6 +31,19 @@ void add_others(const ClientHistory& history, Check check, Witness& witness) {
             add(history.partitions()[history.batches()[batch].partition].topic);
 }
 
+CheckResult::Case case_of(const Witness& witness, std::int64_t count) {
+    CheckResult::Case one{.event = witness.event, .completed = witness.completed, .count = count};
+    if (!witness.records.empty()) {
+        one.record = witness.records.back();
+        one.other = witness.records.front();
+    }
+    if (!witness.offsets.empty()) {
+        one.offset = witness.offsets.back();
+        one.other_offset = witness.offsets.front();
+    }
+    return one;
+}
+
 Scope scope_of(const Judgement& judgement, const ScopeRule& rule, const ScopeState* state,
                const ScopeRule* whole) {
     Scope scope{rule, state, rule.name, PolledRecords(judgement.history, state), whole};
@@ -75,6 +88,7 @@ void CheckResult::add(const std::string& scope, Witness witness, std::int64_t co
         if (!tally.samples.empty()) tally.samples.back() = witness;
         tally.numbers.push_back(witness.records.back().n);
     }
+    if (keeps_cases) tally.cases.push_back(case_of(witness, count));
     if (witnesses.size() < witnesses_max) witnesses.push_back(std::move(witness));
 }
 
@@ -333,8 +347,12 @@ std::string Evidence::partition_name(PartitionIndex partition) const {
 }
 
 std::vector<Scope> scopes_of(const Judgement& judgement) {
+    return scopes_of(judgement, judgement.scopes);
+}
+
+std::vector<Scope> scopes_of(const Judgement& judgement, std::span<const ScopeRule> rules) {
     std::vector<Scope> scopes;
-    for (const ScopeRule& rule : judgement.scopes) {
+    for (const ScopeRule& rule : rules) {
         const trace::Name* name = judgement.names.find(rule.name);
         const ScopeState* state = nullptr;
         for (const ScopeState& candidate : judgement.history.scopes())
@@ -413,6 +431,13 @@ RecordSlot PolledRecords::at(PartitionIndex partition, core::Offset offset, trac
     return history_.origin(history_.record_in(*polled.batch, index));
 }
 
+std::pair<trace::Name, trace::EventId> PolledRecords::last_poll(PartitionIndex partition,
+                                                                core::Offset offset) const {
+    const Place& place = find(partition, offset);
+    if (place.begin == place.end) return {{}, trace::no_event};
+    return {std::prev(place.end)->node, std::prev(place.end)->event};
+}
+
 std::int64_t PolledRecords::times(PartitionIndex partition, core::Offset offset,
                                   trace::EventId event) const {
     const Place& place = find(partition, offset);
@@ -455,10 +480,14 @@ bool has_overtaken_reader(const ClientHistory& history, const std::vector<Unread
 }
 
 std::vector<Scope> scopes_with_parts(const Judgement& judgement) {
-    std::vector<Scope> scopes = scopes_of(judgement);
-    for (std::size_t i = 0; i < judgement.scopes.size(); ++i)
-        for (const ScopeRule& part : judgement.scopes[i].parts)
-            scopes.push_back(scope_of(judgement, part, scopes[i].state, &judgement.scopes[i]));
+    return scopes_with_parts(judgement, judgement.scopes);
+}
+
+std::vector<Scope> scopes_with_parts(const Judgement& judgement, std::span<const ScopeRule> rules) {
+    std::vector<Scope> scopes = scopes_of(judgement, rules);
+    for (std::size_t i = 0; i < rules.size(); ++i)
+        for (const ScopeRule& part : rules[i].parts)
+            scopes.push_back(scope_of(judgement, part, scopes[i].state, &rules[i]));
     return scopes;
 }
 
@@ -469,6 +498,12 @@ CheckResults judge(const Judgement& judgement) {
 CheckResults judge(const Judgement& judgement, const Evidence& evidence,
                    const std::vector<Scope>& scopes) {
     CheckResults results;
+    judge(judgement, evidence, scopes, results);
+    return results;
+}
+
+void judge(const Judgement& judgement, const Evidence& evidence, const std::vector<Scope>& scopes,
+           CheckResults& results) {
     for (const std::string_view name : check_names) results[name];
     judge_loss(evidence, scopes, results);
     judge_duplicates(evidence, scopes, results);
@@ -491,7 +526,6 @@ CheckResults judge(const Judgement& judgement, const Evidence& evidence,
         if (evidence.may_hide_records(partition))
             evidence.add_gap(results, {Check::dup_log, Check::order_log, Check::failed_but_visible},
                              evidence.partition_name(partition), partition);
-    return results;
 }
 
 }  // namespace brokerscope::sim

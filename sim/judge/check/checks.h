@@ -67,11 +67,19 @@ struct CheckResult {
         std::vector<trace::Name> others = {};
         friend auto operator<=>(const Kind&, const Kind&) = default;
     };
+    /// One violation, without what its kind says.
+    struct Case {
+        RecordSlot record, other;  ///< the last and the first of its records
+        core::Offset offset{-1}, other_offset{-1};
+        trace::EventId event, completed;
+        std::int64_t count = 1;
+    };
     struct Tally {
         std::int64_t count = 0;
         Witness first;
         std::vector<std::int64_t> numbers = {};  ///< of the last record of each violation
         std::vector<Witness> samples = {};  ///< the 2nd, 4th, 8th violation and so on, and the last
+        std::vector<Case> cases = {};       ///< only with `keeps_cases`
     };
     /// Why part of the run could not be examined. `found` is then a lower bound.
     struct Gap {
@@ -98,6 +106,7 @@ struct CheckResult {
     std::vector<Witness> witnesses;  ///< the first few
     std::map<Kind, Tally> kinds;     ///< all violations
     std::set<Gap> gaps;
+    bool keeps_cases = false;
 
     void add(const std::string& scope, Witness witness, std::int64_t count = 1);
     void add(const std::string& scope, Witness witness, std::int64_t count, Allowance allowance);
@@ -175,6 +184,8 @@ struct Judgement {
     std::function<Allowance(Check, const std::string&, const Witness&)> allow;
     std::set<std::string, std::less<>> expected = {};  ///< the checks that the scenario names
     std::set<trace::Name> numbering = {};  ///< clients that give every record a number, even 0
+    /// Groups of which no member ever started. Only the account has them.
+    std::vector<ScopeRule> absent = {};
 };
 
 CheckResults judge(const Judgement& judgement);

@@ -217,8 +217,16 @@ void ClientHistory::on(const trace::Event&, const trace::LogShrunk& fact) {
     if (fact.bytes_after > 0) compacted_logs_.insert(fact.partition);
 }
 
-void ClientHistory::on(const trace::Event&, const trace::RecordsCompacted& fact) {
+trace::EventId ClientHistory::compacted_at(PartitionIndex at, core::Offset offset) const {
+    const auto next = compactions_.upper_bound({at, offset});
+    if (next == compactions_.begin()) return trace::no_event;
+    const auto& [from, removed] = *std::prev(next);
+    return from.first == at && offset < removed.first ? removed.second : trace::no_event;
+}
+
+void ClientHistory::on(const trace::Event& event, const trace::RecordsCompacted& fact) {
     compacted_logs_.insert(fact.partition);
+    compactions_.try_emplace({partition(fact.partition), fact.from}, fact.to, event.id);
     const auto sent = batch_at(partition(fact.partition), fact.batch_offset, fact.content);
     if (!sent || fact.left == trace::ContentHash{}) return;
     by_place_.set(place_key(partition(fact.partition), fact.batch_offset, fact.left), *sent);
@@ -233,8 +241,31 @@ void ClientHistory::on(const trace::Event& event, const trace::TombstoneMade& fa
     if (place < made.size()) made[place].deletes = true;
 }
 
+void ClientHistory::note_unwritten(trace::Name client, std::int32_t correlation,
+                                   trace::Partition partition, trace::EventId event) {
+    const BatchIndex sent = by_request_.find(request_key(client, correlation, partition));
+    if (sent != core::FlatMap::none) unwritten_.try_emplace(sent, event);
+}
+
+void ClientHistory::on(const trace::Event& event, const trace::MessageLost& fact) {
+    if (fact.api != core::ApiKey::produce || fact.kind != trace::Kind::request) return;
+    for (const trace::Partition partition : partitions_)
+        note_unwritten(fact.from, fact.correlation_id, partition, event.id);
+}
+
+void ClientHistory::note_failure(const FailedSendRange& failure) {
+    FailedSendRange* last = failures_.empty() ? nullptr : &failures_.back();
+    // Each refused record has the time of its refusal in `RecordState::sent`.
+    if (last != nullptr && last->is_refusal && failure.is_refusal && last->error == failure.error &&
+        failure.first == RecordSlot{last->first.client, last->first.n + last->count})
+        last->count += failure.count;
+    else
+        failures_.push_back(failure);
+}
+
 void ClientHistory::on(const trace::Event& event, const trace::ProduceHandled& fact) {
-    if (fact.error != core::ErrorCode::none) return;
+    if (fact.error != core::ErrorCode::none)
+        return note_unwritten(fact.client, fact.correlation_id, fact.partition, event.id);
     const PartitionIndex at = partition(fact.partition);
     const BatchIndex sent =
         by_request_.find(request_key(fact.client, fact.correlation_id, fact.partition));
@@ -292,6 +323,7 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordSent& fact)
 void ClientHistory::on(const trace::Event& event, const trace::RecordRefused& fact) {
     const ClientIndex sender = client(event.node);
     clients_[sender].refused += fact.count;
+    note_failure({{sender, fact.record.value}, fact.count, fact.error, event.id, true});
     // The transaction has to abort, and a processor's input is still there.
     const RecordSlot first{sender, fact.record.value};
     const bool is_withdrawn =
@@ -365,6 +397,9 @@ void ClientHistory::on(const trace::Event& event, const trace::BatchFailed& fact
     const bool certain = fact.outcome == trace::Outcome::failed;
     end_batch(event.node, fact.batch, certain ? BatchOutcome::failed : BatchOutcome::unknown,
               event.id);
+    if (const BatchState* ended = batch(event.node, fact.batch))
+        for (const RecordRun& run : ended->records.runs())
+            note_failure({{ended->client, run.first}, run.count, fact.error, event.id});
     (certain ? counts_.failed : counts_.unknown) += fact.count;
     Counts& own = counts_of_[event.node];
     (certain ? own.failed : own.unknown) += fact.count;

@@ -122,6 +122,15 @@ struct OwnRow {
     trace::EventId undone = trace::no_event;
 };
 
+/// Consecutive records whose send or call failed with one error. They may have been sent again.
+struct FailedSendRange {
+    RecordSlot first;
+    std::int64_t count = 0;
+    core::ErrorCode error = core::ErrorCode::none;
+    trace::EventId event = trace::no_event;  ///< of the first
+    bool is_refusal = false;                 ///< by send() itself
+};
+
 /// What a service did for a record that it was called with.
 struct CalledEffect {
     RecordSlot record;
@@ -246,6 +255,13 @@ public:
     /// Of services, in order.
     const std::vector<CalledEffect>& called_effects() const { return called_effects_; }
     const std::map<OwnRowId, OwnRow>& own_rows() const { return own_rows_; }
+    /// In order.
+    const std::vector<FailedSendRange>& failures() const { return failures_; }
+    /// By batch: when a request with it was first lost or rejected. With acks=0, its producer never
+    /// learns of that.
+    const std::map<BatchIndex, trace::EventId>& unwritten_requests() const { return unwritten_; }
+    /// When compaction first removed this offset from a replica, or `no_event`.
+    trace::EventId compacted_at(PartitionIndex partition, core::Offset offset) const;
     /// Record `number` of a client; empty if it never sent one of that number.
     RecordSlot record_of(trace::Name client, std::int64_t number) const;
     const Counts& counts() const { return counts_; }
@@ -332,6 +348,10 @@ private:
     void on(const trace::Event&, const trace::LogStartAdvanced&);
     void on(const trace::Event&, const trace::TombstoneMade&);
     void on(const trace::Event&, const trace::ProduceHandled&);
+    void on(const trace::Event&, const trace::MessageLost&);
+    void note_unwritten(trace::Name client, std::int32_t correlation, trace::Partition partition,
+                        trace::EventId event);
+    void note_failure(const FailedSendRange& failure);
     void on(const trace::Event&, const trace::RecordMade&);
     void on(const trace::Event&, const trace::RecordSent&);
     void on(const trace::Event&, const trace::RecordRefused&);
@@ -438,6 +458,11 @@ private:
     /// happen meanwhile.
     std::optional<Desk> desk_;
     std::map<trace::Partition, core::Offset> log_starts_;
+    std::vector<FailedSendRange> failures_;
+    std::map<BatchIndex, trace::EventId> unwritten_;
+    /// By the first offset that was removed: the end of those offsets, and when.
+    std::map<std::pair<PartitionIndex, core::Offset>, std::pair<core::Offset, trace::EventId>>
+        compactions_;
 };
 
 }  // namespace brokerscope::sim

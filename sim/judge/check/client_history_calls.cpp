@@ -29,6 +29,7 @@ void ClientHistory::on(const trace::Event& event, const trace::CallAnswered& fac
     Counts& own = counts_of_[event.node];
     --state.calls_open;
     if (fact.error != core::ErrorCode::none) {
+        note_failure({{client(event.node), fact.record.value}, 1, fact.error, event.id});
         if (std::exchange(state.call_failed, true)) return;
         const bool certain = is_certain(fact.error);
         (certain ? state.failed : state.unknown) = true;

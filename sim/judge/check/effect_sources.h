@@ -38,4 +38,14 @@ void for_each_poll(const Evidence& evidence, const Scope& scope, auto&& visit) {
     }
 }
 
+/// Whichever of these counts as the scope's work.
+void for_each_work(const Evidence& evidence, const Scope& scope, auto&& visit) {
+    if (!scope.rule.processes)
+        for_each_poll(evidence, scope, visit);
+    else if (scope.rule.emits && scope.rule.effect.empty())
+        for_each_output(evidence, scope, visit);
+    else
+        scope.for_each_effect(visit);
+}
+
 }  // namespace brokerscope::sim

@@ -200,6 +200,9 @@ public:
     /// polls of `member` come first, if it has any.
     RecordSlot at(PartitionIndex partition, core::Offset offset, trace::EventId event,
                   trace::Name member = {}) const;
+    /// The member that polled this offset last, and when; `no_event` if none did.
+    std::pair<trace::Name, trace::EventId> last_poll(PartitionIndex partition,
+                                                     core::Offset offset) const;
     /// How many of the scope's polls before `event` held this offset.
     std::int64_t times(PartitionIndex partition, core::Offset offset,
                        trace::EventId event = trace::no_event) const;
@@ -268,11 +271,23 @@ struct Scope {
 };
 
 std::vector<Scope> scopes_of(const Judgement& judgement);
+std::vector<Scope> scopes_of(const Judgement& judgement, std::span<const ScopeRule> rules);
 /// Those, followed by one for each of `ScopeRule::parts`.
 std::vector<Scope> scopes_with_parts(const Judgement& judgement);
+std::vector<Scope> scopes_with_parts(const Judgement& judgement, std::span<const ScopeRule> rules);
 /// Runs all checks. `scopes` includes the parts.
 CheckResults judge(const Judgement& judgement, const Evidence& evidence,
                    const std::vector<Scope>& scopes);
+
+/// The same, into results that may have been told to keep their cases.
+void judge(const Judgement& judgement, const Evidence& evidence, const std::vector<Scope>& scopes,
+           CheckResults& results);
+
+/// One side effect, or what stands for it, and its business record.
+struct RecordEffect {
+    RecordSlot record;
+    Effect effect;
+};
 
 // The groups of checks, each in its own file.
 void judge_loss(const Evidence&, const std::vector<Scope>&, CheckResults&);
@@ -280,6 +295,9 @@ void judge_duplicates(const Evidence&, const std::vector<Scope>&, CheckResults&)
 void judge_order(const Evidence&, const std::vector<Scope>&, CheckResults&);
 /// For a consumer without `process`: leaves open the checks of side effects that its polls violate.
 void judge_polled_order(const Evidence&, const Scope&, Check, CheckResults&);
+/// `order-key` and `order-global` among the effects of several groups, of which `reader` is one.
+void judge_shared_order(const Evidence&, std::span<const RecordEffect>, const std::string& reader,
+                        CheckResults&);
 void judge_polled_duplicates(const Evidence&, const Scope&, CheckResults&);
 void judge_rows(const Evidence&, const std::vector<TableRule>&, CheckResults&);
 void judge_transactions(const Evidence&, const std::vector<Scope>&, CheckResults&);

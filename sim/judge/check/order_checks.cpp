@@ -403,6 +403,15 @@ void judge_order(const Evidence& evidence, const std::vector<Scope>& scopes,
     judge_services(evidence, repeated, results);
 }
 
+void judge_shared_order(const Evidence& evidence, std::span<const RecordEffect> effects,
+                        const std::string& reader, CheckResults& results) {
+    const auto for_each = [&](auto&& visit) {
+        for (const RecordEffect& one : effects) visit(one.record, one.effect);
+    };
+    judge_effect_order(for_each, RepeatedKeys(evidence.history),
+                       {evidence, results, {}, reader, reader});
+}
+
 void judge_polled_order(const Evidence& evidence, const Scope& scope, Check check,
                         CheckResults& results) {
     CheckResults of_polls;

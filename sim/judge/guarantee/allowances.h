@@ -30,6 +30,7 @@ public:
     Allowance of_any(Check check, std::string_view scope) const;
     /// What the settings guarantee, whatever happened in this run.
     const Terms& terms() const { return terms_; }
+    const RunRecord& run() const { return run_; }
 
     /// The same decision, as a report shows it.
     Promise promise(Check check, const Allowance& allowance) const;

@@ -177,6 +177,9 @@ Allowance Allowances::dup_effect(const Case& one) const {
             return run_.history.transactions().is_used()
                        ? emitted_twice(run_.topic_of(one.partition), one)
                        : Allowance{reason_for_derived(run_, one.partition)};
+        if (!one.is_hypothetical && !group.has_one_path.empty() &&
+            run_.topic_of(witness.earlier_partition) != run_.topic_of(one.partition))
+            return {group.has_one_path, group.name};
         Allowance duplicate = written_twice(one);
         if (duplicate || !is_redelivery) return duplicate;
     }
@@ -197,6 +200,7 @@ Allowance Allowances::dup_effect(const Case& one) const {
 
 Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) const {
     if (!group.has_one_committer.empty()) return {group.has_one_committer, group.name};
+    if (!group.fences_former_owners.empty()) return {group.fences_former_owners, group.name};
     // A loss that moved the consumer back says more than the chance of a late commit.
     Allowance back = moved_back(group, one);
     if (back && back.incident >= 0 && !run_.scenario.came.outside) return back;

@@ -94,6 +94,11 @@ inline constexpr std::string_view inbox_expires = "inbox entries expire";
 inline constexpr std::string_view without_consumer_fix =
     "the consumers run without one of Kafka's consumer fixes";
 
+inline constexpr std::string_view effect_is_shared =
+    "another group has the same side effect for the same records";
+inline constexpr std::string_view reads_a_copy_too =
+    "a group reads both a topic and a copy of its records";
+
 // Ordering.
 inline constexpr std::string_view key_hashes_differ =
     "the producers' partitioners hash keys differently";
@@ -171,6 +176,8 @@ inline constexpr std::string_view response_replaced =
 inline constexpr std::string_view committed_records_lost = "committed records were lost";
 inline constexpr std::string_view too_many_replicas_failed =
     "at least min.insync.replicas replicas failed together, and one lost data";
+inline constexpr std::string_view without_elr =
+    "the cluster lacks KIP-966, so it elects the last in-sync replica even if that lost data";
 inline constexpr std::string_view minimum_raised =
     "the leader committed records before it learned of a higher min.insync.replicas";
 inline constexpr std::string_view producer_expired =

@@ -143,6 +143,10 @@ void weigh_loop(const scenario::Scenario& scenario, const scenario::Client& clie
     unless(once, process.commit.when == scenario::Commit::When::in_transaction,
            because::offsets_outside);
     unless(once, scenario.cluster.fixes.has(core::Fix::kip_447), because::without_transaction_fix);
+    unless(terms.fences_former_owners,
+           process.commit.when != scenario::Commit::When::in_transaction ||
+               terms.members.size() == 1 || scenario.cluster.fixes.has(core::Fix::kip_447),
+           because::without_transaction_fix);
     unless(once, terms.has_one_committer.empty(), terms.has_one_committer);
     unless(once, terms.follows_commits.empty(), terms.follows_commits);
 }

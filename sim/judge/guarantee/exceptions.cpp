@@ -33,7 +33,7 @@ constexpr auto table = std::to_array<GuaranteeException>({
      all_about_records,
      {because::unclean_election_enabled, because::unclean_election,
       because::too_many_replicas_failed, because::minimum_raised, because::elr_cleared_before_loss,
-      because::one_replica, because::without_replication_fix},
+      because::one_replica, because::without_replication_fix, because::without_elr},
      "KIP-966; `PartitionChangeBuilder.electLeader`"},
     {IncidentKind::leader_corrupted,
      "A disk loses or corrupts acknowledged data",

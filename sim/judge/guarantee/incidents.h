@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -22,6 +23,14 @@ struct Hit {
     trace::Name node;
     trace::EventId event = trace::no_event;
 };
+
+/// Without KIP-966, a replica that was only fenced cannot be elected, and counts as failed. This
+/// tells whether real failures alone were too many.
+inline bool are_too_many(std::span<const Hit> hits, std::int32_t min_insync_replicas) {
+    std::set<trace::Name> nodes;
+    for (const Hit& hit : hits) nodes.insert(hit.node);
+    return std::ssize(nodes) >= min_insync_replicas;
+}
 
 /// A batch that a leader appended.
 struct LeaderWrite {

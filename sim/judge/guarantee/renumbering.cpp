@@ -32,6 +32,8 @@ void RenumberingFinder::on_written(const trace::Event& event, const trace::Batch
     if (written.first.epoch != numbers.epoch) {
         written_before_.insert_or_assign({producer, written.first.epoch}, written);
         written.first = numbers;
+    } else if (batch.control) {
+        return;  // a marker has no sequence number
     }
     written.last = numbers;
     if (renumbered_.contains({producer, numbers}))
@@ -76,7 +78,8 @@ void RenumberingFinder::on_sent(const trace::Event& event, const trace::BatchSen
     if (const auto written = written_.find(producer);
         sent.attempt == 1 && gap != gap_in_.end() && gap->second == sent.producer_epoch &&
         written != written_.end() && written->second.first.epoch == sent.producer_epoch &&
-        written->second.first.sequence.value > 0)
+        (written->second.first.sequence.value > 0 ||
+         sent.base_sequence <= written->second.last.sequence))
         circumstances.incidents.sequences_reused[{client, sent.partition}].push_back(event.id);
     const bool is_for_gap = before.producer_id == sent.producer_id &&
                             before.producer_epoch < sent.producer_epoch && gap != gap_in_.end() &&

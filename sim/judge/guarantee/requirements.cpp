@@ -255,6 +255,8 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
      "Without an inbox: the group commits the next offset synchronously before it processes, or "
      "in a transaction that is its only effect. No member seeks or shares a manual assignment.",
      group<&G::commits_first, lacks_inbox>},
+    {{dup_effect}, Of::group, "Without an inbox: the group reads a topic or its copy, not both.",
+     group<&G::has_one_path, lacks_inbox>},
     {{dup_effect}, Of::group, "An inbox has no `ttl`.",
      [](Path path) {
          return unmet_if(path.group->has_inbox && path.group->inbox_ttl, because::inbox_expires,
@@ -264,6 +266,8 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
     {{commit_regress}, Of::group, "No member seeks.", group<&G::follows_commits>},
     {{commit_regress}, Of::group, "No member has a manual assignment next to other members.",
      group<&G::has_one_committer>},
+    {{commit_regress}, Of::group, "Several members use `commit: in-transaction` only with KIP-447.",
+     group<&G::fences_former_owners>},
     {{commit_regress}, Of::run, "There is no real client, which can commit for any group.",
      has_no_real_client},
     {{commit_ahead}, Of::group, "It does not use `commit: stored`.",
@@ -324,6 +328,9 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
     {{aborted_read}, Of::source, is_atomic, atomic, Needs::incident},
 
     // What only the account shows.
+    {{dup_effect, order_key, order_global}, Of::group,
+     "No other group has the same side effect for the same records.", group<&G::has_own_effects>,
+     Needs::account},
     {{lost_effect}, Of::producer, handles, producer<&P::handles_failures>, Needs::account},
     {{lost_effect}, Of::read_topic, "A topic with a consumer is not compacted.",
      [](Path path) { return unmet_if(is_compacted(path), because::topic_compacted, path.topic); },

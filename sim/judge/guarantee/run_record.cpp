@@ -91,6 +91,10 @@ std::vector<Hit> RunRecord::hits_of(std::int32_t incident) const {
 Allowance RunRecord::allowance_for(std::size_t index) const {
     const LogLoss& loss = losses_[index];
     std::string_view why = because::too_many_replicas_failed;
+    if (const scenario::Topic* topic = scenario.topic(names.text(loss.partition.topic));
+        topic != nullptr && !scenario.cluster.fixes.has(core::Fix::kip_966) &&
+        !are_too_many(loss.hits, effective_min_isr(scenario, *topic)))
+        why = because::without_elr;
     if (loss.cause == LogLoss::Cause::defect) why = because::without_replication_fix;
     if (loss.cause == LogLoss::Cause::minimum_raised) why = because::minimum_raised;
     if (loss.cause == LogLoss::Cause::elr_cleared) why = because::elr_cleared_before_loss;

@@ -50,7 +50,8 @@ Allowance unmet_by_group(const Terms& terms, const GuaranteeRequirement& row,
 }
 
 /// Tries a requirement on every path that records can take. A topic that nobody uses is on none.
-Allowance unmet_in(const Terms& terms, const GuaranteeRequirement& row, std::string_view scope) {
+Allowance unmet_in(const Terms& terms, const GuaranteeRequirement& row, std::string_view scope,
+                   bool spares_processors = false) {
     if (row.of == PathPart::run) return row.unmet({terms});
     if (row.of == PathPart::producer || row.of == PathPart::written_topic)
         return unmet_by_producers(terms, row, scope);
@@ -62,7 +63,8 @@ Allowance unmet_in(const Terms& terms, const GuaranteeRequirement& row, std::str
         return {};
     }
     for (const auto& [name, group] : terms.groups())
-        if (scope.empty() || scope == name || group.effects.contains(scope))
+        if ((scope.empty() || scope == name || group.effects.contains(scope)) &&
+            !(spares_processors && group.only_passes_on))
             if (Allowance unmet = unmet_by_group(terms, row, group)) return unmet;
     return {};
 }
@@ -96,6 +98,7 @@ Terms::Terms(const scenario::Scenario& scenario,
                                                                  output->second.emits &&
                                                                  output->second.is_transactional)
                 output->second.sends_once = group.loops_once;
+    weigh_paths();
 }
 
 const ProducerTerms* Terms::producer(std::string_view name) const {
@@ -159,10 +162,16 @@ Promise Terms::promise(Check check, std::string_view scope) const {
 
 Promise Terms::promise(std::string_view guarantee) const {
     const std::vector<Check> checks = scenario::checks_of(guarantee);
-    for (const GuaranteeRequirement& row : guarantee_requirements())
-        if (std::ranges::any_of(checks, [&](Check check) { return row.checks.contains(check); }))
-            if (const Allowance unmet = unmet_in(*this, row, ""))
-                return {.because = std::string(unmet.because), .subject = unmet.subject};
+    for (const GuaranteeRequirement& row : guarantee_requirements()) {
+        const auto matches =
+            std::ranges::count_if(checks, [&](Check check) { return row.checks.contains(check); });
+        if (matches == 0) continue;
+        // A processor's duplicates are harmless if the groups after it filter them out.
+        const bool spares_processors = matches == 1 && row.checks.contains(Check::dup_effect) &&
+                                       !scenario::judges_processors(guarantee);
+        if (const Allowance unmet = unmet_in(*this, row, "", spares_processors))
+            return {.because = std::string(unmet.because), .subject = unmet.subject};
+    }
     return {.given = true};
 }
 

@@ -78,6 +78,11 @@ struct GroupTerms {
     bool emits = false;
     Obstacle loops_once;  ///< its output and its offsets are committed together
     bool is_share = false;
+    Obstacle fences_former_owners;  ///< they cannot commit offsets in a transaction
+    Obstacle has_one_path;          ///< each record reaches it through one topic
+    Obstacle has_own_effects;       ///< no other group has one of them for the same records
+    /// It has no effect but its results, and each group that reads those processes them.
+    bool only_passes_on = false;
 };
 
 class Terms {
@@ -111,6 +116,8 @@ public:
     Promise promise(std::string_view guarantee) const;
 
 private:
+    void weigh_paths();
+
     const scenario::Scenario& scenario_;
     std::map<std::string, ProducerTerms, std::less<>> producers_;
     std::map<std::string, GroupTerms, std::less<>> groups_;

@@ -96,6 +96,8 @@ bool Invariants::is_exempt_by_loss(Invariant invariant, trace::Partition partiti
     if (!may_be_replaced(model)) return false;
     if (unjudged(invariant)) return true;
     std::string_view why = because::too_many_replicas_failed;
+    if (!has_eligible_leader_replicas_ && !are_too_many(hits_of(model), model.min_insync_replicas))
+        why = because::without_elr;
     if (model.failed_replicas() < model.min_insync_replicas) why = because::elr_cleared_before_loss;
     if (model.is_led_from_stale_elr) why = because::minimum_raised;
     if (model.is_led_uncleanly)

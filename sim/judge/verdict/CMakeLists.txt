@@ -1,5 +1,5 @@
 brokerscope_library(sim/judge/verdict
-    SOURCES check_rows.cpp counted_report.cpp guarantee_rows.cpp real_clients.cpp report.cpp scope_filter.cpp
+    SOURCES accepted_harm.cpp check_rows.cpp counted_report.cpp guarantee_rows.cpp real_clients.cpp report.cpp scope_filter.cpp
     DEPENDS core/base sim/events sim/judge/account sim/judge/check sim/judge/guarantee
             sim/judge/invariant sim/judge/metrics sim/scenario
     LIBRARIES fmt::fmt)

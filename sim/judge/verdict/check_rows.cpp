@@ -18,16 +18,6 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// Does somebody say in which order records of different clients should take effect?
-bool numbers_records(const scenario::Scenario& scenario) {
-    return std::ranges::any_of(scenario.clients, [](const scenario::Client& client) {
-        return client.producer &&
-               std::ranges::any_of(client.producer->send, [](const scenario::Send& send) {
-                   return send.number.has_value();
-               });
-    });
-}
-
 /// Is the result of a comparison the same, however many more violations there are?
 bool is_decided(const scenario::Comparison& must, std::int64_t found, std::int64_t sent) {
     using Relation = scenario::Comparison::Relation;
@@ -50,23 +40,29 @@ bool is_consumer_of(const scenario::ConsumerSpec& consumer, std::string_view top
 class RowMaker {
 public:
     RowMaker(const scenario::Scenario& scenario, const RunFacts& facts,
-             const Allowances& allowances, const Promises& configured)
-        : scenario_(scenario), facts_(facts), allowances_(allowances), configured_(configured) {}
+             const Allowances& allowances, const Promises& configured, Unexpected unexpected = {})
+        : scenario_(scenario),
+          facts_(facts),
+          allowances_(allowances),
+          configured_(configured),
+          unexpected_(std::move(unexpected)) {}
 
     void add_rows(Check check, std::vector<CheckRow>& rows) const {
         std::vector<ScopeFilter> covered;
         for (const scenario::Expectation& expectation : scenario_.expect.checks) {
-            if (expectation.name != check) continue;
-            covered.push_back(filter_for(check, expectation.scope));
+            if (expectation.name != check || (expectation.is_implied && unexpected_.is_all))
+                continue;
+            covered.push_back(expectation.is_implied ? implied_filter(check)
+                                                     : filter_for(check, expectation.scope));
             rows.push_back(make_row(check, covered.back(), expectation.must));
         }
         if (covered.empty())
             return rows.push_back(make_row(check, filter_for(check, ""), std::nullopt));
         if (covered.front().name().empty()) return;
         // An expectation for one scope says nothing about the others.
-        if (scenario::is_part_of_guarantee(scenario_.expect, check)) {
+        if (is_part_of_guarantee(check)) {
             CheckRow rest =
-                make_row(check, filter_for(check, "").without(covered), scenario::Comparison{});
+                make_row(check, implied_filter(check).without(covered), scenario::Comparison{});
             if (!rest.holds) rows.push_back(std::move(rest));
             return;
         }
@@ -83,6 +79,14 @@ public:
 private:
     ScopeFilter filter_for(Check check, const std::string& scope) const {
         return {scenario_, facts_.history, facts_.names, scope, check};
+    }
+
+    ScopeFilter implied_filter(Check check) const {
+        return filter_for(check, "").without_readers(unexpected_.readers);
+    }
+
+    bool is_part_of_guarantee(Check check) const {
+        return !unexpected_.is_all && scenario::is_part_of_guarantee(scenario_.expect, check);
     }
 
     std::string partition_name(PartitionIndex partition) const {
@@ -217,7 +221,7 @@ private:
     /// before it started. Those records leave only the guarantee of at-least-once delivery open.
     bool matters(Check check, const ScopeFilter& scope, const CheckResult::Gap& gap) const {
         using Why = CheckResult::Gap::Why;
-        const bool is_guarantee = scenario::is_part_of_guarantee(scenario_.expect, check);
+        const bool is_guarantee = is_part_of_guarantee(check);
         // Next to consumers that process records, one that only polls is an observer.
         if (gap.why == Why::only_polls)
             return std::ranges::count(scenario_.expect.checks, check_name(check),
@@ -283,8 +287,7 @@ private:
         for (const scenario::Client& client : scenario_.clients)
             if (client.consumer && client.dormant && is_missed(client.id, *client.consumer, scope))
                 return Promise{.because = std::string(because::no_consumer), .subject = client.id};
-        if (scope.name().empty() && scenario::is_part_of_guarantee(scenario_.expect, check))
-            return topic_without_reader();
+        if (scope.name().empty() && is_part_of_guarantee(check)) return topic_without_reader();
         return std::nullopt;
     }
 
@@ -303,8 +306,8 @@ private:
         add_guarantee(check, scope, row);
         const std::int64_t sent = reported_counts(scenario_, facts_).sent;
         row.holds = must ? must->holds(row.found, sent) : !row.promise.given || row.found == 0;
-        row.is_asked =
-            must || check != Check::order_global || !row.holds || numbers_records(scenario_);
+        row.is_asked = must || check != Check::order_global || !row.holds ||
+                       scenario::asks_for_total_order(scenario_);
         row.status = row.found > 0 ? Status::violated : Status::held;
         if (must && needs_consumer(check) && !has_consumer())
             row.reason = {.because = std::string(because::never_a_consumer)};
@@ -328,6 +331,7 @@ private:
     const RunFacts& facts_;
     const Allowances& allowances_;
     const Promises& configured_;
+    Unexpected unexpected_;
 };
 
 }  // namespace
@@ -335,6 +339,14 @@ private:
 bool shows_transactions(const scenario::Scenario& scenario, const RunFacts& facts) {
     return facts.history.transactions().is_used() || scenario::has_transactions(scenario) ||
            scenario::expects_transactions(scenario);
+}
+
+std::vector<CheckRow> rows_of_check(const scenario::Scenario& scenario, const RunFacts& facts,
+                                    const Allowances& allowances, const Promises& configured,
+                                    Check check, Unexpected unexpected) {
+    std::vector<CheckRow> rows;
+    RowMaker(scenario, facts, allowances, configured, std::move(unexpected)).add_rows(check, rows);
+    return rows;
 }
 
 std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts,

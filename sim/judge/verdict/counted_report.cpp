@@ -79,6 +79,7 @@ void extend_by_counts(Report& report, const scenario::Scenario& scenario,
     }
     // They would describe only the beginning.
     report.account.clear();
+    report.effects.clear();
     report.metrics.clear();
     report.scopes.clear();
     report.verdict = verdict_of(report, !has_ended);

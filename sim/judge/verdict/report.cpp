@@ -131,6 +131,22 @@ void add_clients(const scenario::Scenario& scenario, const RunFacts& facts, Repo
     }
 }
 
+void add_failures(const RunFacts& facts, Report& report) {
+    std::map<std::string_view, ClientRow*> rows;
+    for (ClientRow& row : report.clients) rows[row.name] = &row;
+    for (const FailedSendRange& some : facts.history.failures()) {
+        const auto row =
+            rows.find(facts.names.text(facts.history.clients()[some.first.client].name));
+        if (row == rows.end()) continue;
+        CountedRecords& failed = row->second->failures[std::string(core::to_string(some.error))];
+        failed.count += some.count;
+        failed.records.add(row->first, some.first.n, some.count);
+        if (failed.example.empty()) failed.example = fmt::format("{}/{}", row->first, some.first.n);
+    }
+    for (ClientRow& row : report.clients)
+        for (auto& [error, failed] : row.failures) failed.records.close();
+}
+
 void add_unreadable(const RunFacts& facts, Report& report) {
     std::set<PartitionIndex> used;
     for (const BatchState& batch : facts.history.batches()) used.insert(batch.partition);
@@ -157,6 +173,7 @@ void add_checks_and_guarantees(const scenario::Scenario& scenario, const RunFact
     report.checks = check_rows(scenario, facts, allowances, report.configured);
     if (!facts.account) return;
     report.account = *facts.account;
+    report.effects = facts.effects;
     // The order checks compare first effects. They promise nothing once a duplicate has come last.
     const bool has_stale_key = std::ranges::any_of(
         report.account, [](const AccountEntry& entry) { return entry.stale_keys.count > 0; });
@@ -164,7 +181,7 @@ void add_checks_and_guarantees(const scenario::Scenario& scenario, const RunFact
         if (has_stale_key && (row.name == Check::order_key || row.name == Check::order_global) &&
             row.found == 0 && row.promise.given)
             row.promise = row.configured;
-    report.guarantees = guarantee_rows(scenario, facts, allowances.terms(), report);
+    judge_guarantees(scenario, facts, allowances, report);
 }
 
 }  // namespace
@@ -233,6 +250,7 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
         if (kind >= facts.kinds_seen.size() || !facts.kinds_seen[kind])
             report.not_reached.emplace_back(trace::kind_names[kind]);
     add_clients(scenario, facts, report);
+    add_failures(facts, report);
     report.nobody_connected = scenario.came.nobody_connected;
     report.verdict = verdict_of(report, facts.incomplete);
     return report;

@@ -43,6 +43,7 @@ struct RunFacts {
     const Allowances* allowances = nullptr;
     /// Without it, a named guarantee stands only for its checks.
     std::optional<Account> account = std::nullopt;
+    Effects effects = {};
 };
 
 enum class RunVerdict : std::uint8_t {
@@ -113,19 +114,30 @@ struct GuaranteeRow {
             stale_keys,
             stale_end,
             split_keys,
+            late,  ///< effects that several readers had out of order
             check,
             nothing_delivered,
             no_reader,
+            restless,
+            no_repeated_key,
+            single_record,
         };
         Kind kind = Kind::records;
-        std::size_t entry = 0;  ///< in the account; for the first four kinds
+        std::size_t entry = 0;  ///< in the account; for the kinds before `check`, and `restless`
         RecordEnd end = RecordEnd::once;
         std::string check = {};
+        CountedRecords records = {};  ///< the business records, without those that are accepted
+        /// If several readers share the effect: its totals, and those readers.
+        std::optional<AccountEntry> shared = std::nullopt;
+        std::vector<std::string> readers = {};
     };
     std::vector<Cause> causes = {};
     /// The checks whose own expectations accept something that would have violated it.
     std::set<std::string> exceptions = {};
     Promise configured = {};  ///< whether the settings give it
+    /// The readers that it is not about: they only poll what another one processes, or they had no
+    /// record to read.
+    std::vector<std::string> observers = {}, idle_readers = {};
 };
 
 /// A count or a metric that the scenario names. `scope`, where it is compared with a variant:
@@ -172,6 +184,8 @@ struct ClientRow {
     Counts counts;
     /// If the application stopped itself: the name of Kafka's error, or `APPLICATION_ERROR`.
     std::string stopped_by;
+    /// By the name of the error: how many sends failed, and those of which records.
+    std::map<std::string, CountedRecords> failures = {};
 };
 
 struct Report {
@@ -207,6 +221,7 @@ struct Report {
     Promises configured = {};
     /// Why a server could only count its records; see counted_report.h.
     std::optional<Promise> limited_history = std::nullopt;
+    Effects effects = {};
 };
 
 /// A count by its name in `expect`.

@@ -50,7 +50,13 @@ ScopeFilter ScopeFilter::without(std::vector<ScopeFilter> others) && {
     return std::move(*this);
 }
 
+ScopeFilter ScopeFilter::without_readers(std::set<std::string, std::less<>> readers) && {
+    excluded_readers_ = std::move(readers);
+    return std::move(*this);
+}
+
 bool ScopeFilter::is_excluded(const CheckResult::Kind& kind) const {
+    if (excluded_readers_.contains(kind.consumer)) return true;
     return std::ranges::any_of(excluded_,
                                [&](const ScopeFilter& other) { return other.selects(kind); });
 }
@@ -90,6 +96,9 @@ bool ScopeFilter::selects(const CheckResult::Gap& gap) const {
     const trace::Name topic = history_.partitions()[gap.partition].topic;
     const CheckResult::Kind kind{.scope = gap.scope, .consumer = gap.consumer, .topic = topic};
     if (selects(kind)) return true;
+    // A partition that nobody reads is not about the reader that its gap happens to name.
+    if (gap.why == CheckResult::Gap::Why::unassigned && excluded_readers_.contains(gap.consumer))
+        return selects(CheckResult::Kind{.scope = gap.scope, .topic = topic});
     if (producers_.empty() && processors_.empty()) return false;
     return std::ranges::any_of(history_.batches(), [&](const BatchState& batch) {
         if (batch.partition != gap.partition) return false;

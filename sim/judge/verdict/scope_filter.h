@@ -22,6 +22,9 @@ public:
 
     /// Leaves out what `others` select.
     ScopeFilter without(std::vector<ScopeFilter> others) &&;
+    /// Leaves out what is about these groups, or consumers without one.
+    ScopeFilter without_readers(std::set<std::string, std::less<>> readers) &&;
+
     /// Does the scope name this group, or this consumer without one?
     bool names_consumer(std::string_view name) const { return consumers_.contains(name); }
 
@@ -48,6 +51,7 @@ private:
     std::set<std::string, std::less<>> writers_;  ///< the clients or groups that write to the topic
     std::set<std::string, std::less<>> other_effects_;
     std::vector<ScopeFilter> excluded_;
+    std::set<std::string, std::less<>> excluded_readers_;
     std::string service_effect_;
     bool is_effect_ = false;
 };

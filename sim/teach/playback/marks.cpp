@@ -1,6 +1,7 @@
 #include "sim/teach/playback/marks.h"
 
 #include "sim/tell/scene/event_sentence.h"
+#include "sim/tell/scene/harm_words.h"
 #include "sim/tell/scene/visible.h"
 
 #include <algorithm>
@@ -47,17 +48,17 @@ RunMarks::RunMarks(const Recording& recording, std::string_view language) {
     for (std::size_t place = reader.lower_bound(core::Instant{}); place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         if (const auto kind = scene::mark_of(event, recording.names()))
-            entries_.push_back({timeline_mark(event, *kind, recording, language)});
+            entries_.push_back(timeline_mark(event, *kind, recording, language));
         // A fault may name a role, such as `leader(orders/0)`, but its label names the node.
         if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload);
             fired != nullptr && recording.names().text(fired->target).contains('(')) {
             by_role = recording.names().text(fired->action);
             last_fault = entries_.size() - 1;
         }
-        if (!by_role.empty() && entries_[last_fault].mark.time != event.time) by_role = {};
+        if (!by_role.empty() && entries_[last_fault].time != event.time) by_role = {};
         if (!by_role.empty() && (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
                                  std::holds_alternative<trace::NodePaused>(event.payload)))
-            entries_[last_fault].mark.label =
+            entries_[last_fault].label =
                 scene::fault_mark(event.time, std::exchange(by_role, {}),
                                   recording.names().text(event.node), language)
                     .label;
@@ -68,13 +69,18 @@ RunMarks::RunMarks(const Recording& recording, std::string_view language) {
         if (is_activity(event)) last_activity_ = event.time;
     }
     // A thousand records that are lost together need one mark.
-    const Harm* last = nullptr;
+    std::map<std::pair<Harm::Kind, Check>, core::Instant> marked;
     for (const Harm& harm : recording.harms()) {
-        if (last == nullptr || last->kind != harm.kind || last->until != harm.until ||
-            (harm.time - last->time).ns > harm.time.ns / 500) {
-            entries_.push_back({scene::harm_mark(harm), harm.until});
-            last = &harm;
-        }
+        // Its alarm or its retry has a mark.
+        if (harm.kind == Harm::Kind::failed) continue;
+        const auto [last, is_first] = marked.try_emplace({harm.kind, harm.check}, harm.time);
+        if (!is_first && (harm.time - last->second).ns <= harm.time.ns / 500) continue;
+        last->second = harm.time;
+        entries_.push_back(harm.is_on_a_card()
+                               ? scene::harm_mark(harm)
+                               : scene::TimelineMark{harm.since, harm.time,
+                                                     scene::MarkKind::violation,
+                                                     scene::harm_name(harm, language)});
     }
 }
 
@@ -96,11 +102,11 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
     const auto is_past = [&](trace::EventId event) {
         return now != trace::no_event && event <= now;
     };
-    for (const auto& [mark, until] : entries_) {
+    for (const scene::TimelineMark& mark : entries_) {
         const bool is_planned =
             mark.kind == scene::MarkKind::fault || mark.kind == scene::MarkKind::change;
-        if (!is_past(until) && (future == Future::shown || mark.time < seen ||
-                                is_past(mark.event) || (future == Future::faults && is_planned)))
+        if (future == Future::shown || mark.time < seen || is_past(mark.event) ||
+            (future == Future::faults && is_planned))
             state.marks.push_back(mark);
     }
     return state;

@@ -22,12 +22,7 @@ public:
                                   core::Instant seen = {}) const;
 
 private:
-    struct Entry {
-        scene::TimelineMark mark;
-        trace::EventId until = trace::no_event;  ///< of harm that is undone
-    };
-
-    std::vector<Entry> entries_;
+    std::vector<scene::TimelineMark> entries_;
     core::Instant end_;  // before the audit
     core::Instant last_activity_;
 };

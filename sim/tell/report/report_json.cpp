@@ -115,10 +115,7 @@ Json json_of(const FaultRow& row) {
     return json;
 }
 
-Json json_of(const AccountEntry& entry) {
-    Json json;
-    json["topic"] = entry.topic.empty() ? Json(nullptr) : Json(entry.topic);
-    json["reader"] = entry.reader.empty() ? Json(nullptr) : Json(entry.reader);
+void add_classes(const AccountEntry& entry, Json& json) {
     json["total"] = entry.total;
     for (std::size_t i = 0; i < record_class_names.size(); ++i)
         json["records"][std::string(record_class_names[i])] =
@@ -126,6 +123,22 @@ Json json_of(const AccountEntry& entry) {
     if (entry.redelivered.count > 0) json["redelivered"] = entry.redelivered.count;
     if (const auto count = entry[RecordEnd::archived].count; count > 0) json["archived"] = count;
     if (entry.stale_keys.count > 0) json["stale_keys"] = entry.stale_keys.count;
+    if (entry.is_restless) json["never_at_rest"] = true;
+}
+
+Json json_of(const AccountEntry& entry) {
+    Json json;
+    json["topic"] = entry.topic.empty() ? Json(nullptr) : Json(entry.topic);
+    json["reader"] = entry.reader.empty() ? Json(nullptr) : Json(entry.reader);
+    add_classes(entry, json);
+    return json;
+}
+
+Json json_of(const EffectEntry& effect) {
+    Json json;
+    json["effect"] = effect.sum.effect;
+    json["readers"] = effect.readers;
+    add_classes(effect.sum, json);
     return json;
 }
 
@@ -152,6 +165,9 @@ Json json_of(const Report& report) {
     json["verdict"] = to_string(report.verdict);
     json["account"] = Json::array();
     for (const AccountEntry& entry : report.account) json["account"].push_back(json_of(entry));
+    json["effects"] = Json::array();
+    for (const EffectEntry& effect : report.effects)
+        if (!effect.sum.effect.empty()) json["effects"].push_back(json_of(effect));
     json["guarantees"] = Json::array();
     for (const GuaranteeRow& row : report.guarantees)
         json["guarantees"].push_back(json_of(row, report.account));

@@ -101,7 +101,7 @@ void add_header(const Report& report, const Speech& say, std::string_view langua
 void add_account(const Report& report, std::string_view language, bool verbose, ReportPage& page) {
     constexpr std::size_t lines_max = 8;
     for (const std::string& line :
-         account_lines(report.account, language, verbose ? SIZE_MAX : lines_max))
+         account_lines(report.account, report.effects, language, verbose ? SIZE_MAX : lines_max))
         page.line(line, Tone::strong);
     if (!report.account.empty()) page.line();
 }

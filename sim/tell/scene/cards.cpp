@@ -65,6 +65,9 @@ void draw_harm_sign(Sketch& sketch, Point centre, double radius, HarmSign sign,
         case HarmSign::out_of_order:
             sketch.line(at(0.45, 0), at(-0.45, 0), pen);
             return sketch.polyline({at(-0.1, -0.35), at(-0.45, 0), at(-0.1, 0.35)}, pen);
+        case HarmSign::other:
+            sketch.line(at(0, -0.5), at(0, 0.1), pen);
+            return sketch.circle(at(0, 0.45), radius * 0.13, {theme.panel}, {});
     }
 }
 

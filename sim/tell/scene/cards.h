@@ -28,7 +28,7 @@ Colour series_color(std::size_t number);
 /// A card with a cut corner.
 void draw_card(Sketch& sketch, Rect rect, std::string_view label, const CardStyle& style);
 
-enum class HarmSign : std::uint8_t { lost, duplicate, out_of_order };
+enum class HarmSign : std::uint8_t { lost, duplicate, out_of_order, other };
 /// A disc in the color of harm, with a cross, a 2 or a backward arrow.
 void draw_harm_sign(Sketch& sketch, Point centre, double radius, HarmSign sign, const Theme& theme);
 /// An arc from the top of a duplicate to the top of its original.

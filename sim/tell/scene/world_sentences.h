@@ -48,8 +48,8 @@ struct WorldSentences : SentenceWriter {
     }
     std::string operator()(const trace::ConnectionClosed& fact) const {
         if (fact.reason == trace::CloseCause::timed_out)
-            return say({"{} times out connecting to {}", "{} 放弃连接 {}：没有回应"},
-                       name(fact.from), name(fact.to));
+            return say({"{} gives up connecting to {}", "{} 放弃连接 {}"}, name(fact.from),
+                       name(fact.to));
         return say({"the connection from {} to {} closes ({})", "连接 {} – {} 断开：{}"},
                    name(fact.from), name(fact.to), trace::name_of(fact.reason));
     }

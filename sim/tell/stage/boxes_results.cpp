@@ -18,7 +18,7 @@ public:
             if (std::ranges::count(partitions, harm->partition) == 0) continue;
             if (harm->kind == Harm::Kind::skipped && is_member(harm->node))
                 skipped_.push_back(harm);
-            if (!harm->is_in_log() && !harm->is_loss()) harmed_[harm->since] = harm;
+            if (!harm->is_in_log() && !harm->is_loss()) harmed_[{harm->since, harm->offset}] = harm;
         }
         for (const trace::Partition partition : partitions) collect(partition);
         std::ranges::stable_sort(entries_, {}, &Handled::event);
@@ -101,8 +101,7 @@ private:
                                         one.offset.value),
                   .place = reader_.name,
                   .state = pad_.say("from partition {}", "来自分区 {}", one.partition.index)};
-        if (const auto harm = harmed_.find(entry.event);
-            harm != harmed_.end() && harm->second->record == one.record) {
+        if (const auto harm = harmed_.find({entry.event, one.offset}); harm != harmed_.end()) {
             card.sign = sign_of(*harm->second);
             card.state =
                 pad_.say("{}, {}", "{}，{}", pad_.harm_word(sign_of(*harm->second)), card.state);
@@ -125,7 +124,7 @@ private:
     const Cast::Reader& reader_;
     std::vector<const Handled*> entries_;
     std::vector<const Harm*> skipped_;
-    std::map<trace::EventId, const Harm*> harmed_;
+    std::map<std::pair<trace::EventId, core::Offset>, const Harm*> harmed_;
     std::int64_t count_ = 0;
     std::int64_t skips_ = 0;
 };

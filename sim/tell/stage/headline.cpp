@@ -1,5 +1,7 @@
 #include "sim/tell/stage/headline.h"
 
+#include "sim/tell/scene/harm_words.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -45,12 +47,10 @@ void draw_score(Pad& pad, Rect line, const HarmCounts& harm) {
         std::optional<HarmSign> sign;
     };
     std::int64_t acked = 0;
-    std::int64_t failed = 0;
     std::int64_t waiting = 0;
     for (const ProducerView& producer : pad.source.view.producers()) {
         acked += producer.acked;
         waiting += std::ssize(buffered_records(producer));
-        failed += producer.failed + producer.refused;
     }
     std::vector<Score> scores;
     // A direct call counts as acked too, which would mislead.
@@ -58,8 +58,21 @@ void draw_score(Pad& pad, Rect line, const HarmCounts& harm) {
         scores.push_back({pad.say("{} acked", "{} 已确认", acked), acked, {}});
     if (waiting > 0)
         scores.insert(scores.begin(), {pad.say("{} pending", "{} 发送中", waiting), waiting, {}});
-    if (failed > 0)
-        scores.push_back({pad.say("{} failed", "{} 失败", failed), failed, HarmSign::lost});
+    if (harm.failed > 0)
+        scores.push_back(
+            {pad.say("{} failed", "{} 失败", harm.failed), harm.failed, HarmSign::lost});
+    std::string description = pad.say("acked {}, lost {}, duplicated {}, out of order {}",
+                                      "已确认 {}，丢失 {}，重复 {}，乱序 {}", acked, harm.lost,
+                                      harm.duplicated, harm.out_of_order);
+    // The line has room for the two most serious. A minor one shows only if it is all that there
+    // is.
+    for (int shown = 0; const scene::OtherHarm& other : scene::other_harms(harm, pad.language)) {
+        description += pad.say(", {}", "，{}", other.text);
+        if (other.is_minor ? harm.any() || shown > 0 : shown > 1) continue;
+        scores.insert(
+            scores.end() - shown++,
+            {other.text, 1, other.is_minor ? std::nullopt : std::optional(HarmSign::other)});
+    }
     for (const auto& [sign, count] : {std::pair(HarmSign::lost, harm.lost),
                                       {HarmSign::duplicate, harm.duplicated},
                                       {HarmSign::out_of_order, harm.out_of_order}})
@@ -78,10 +91,7 @@ void draw_score(Pad& pad, Rect line, const HarmCounts& harm) {
     while (!scores.empty() && total() > line.width) scores.erase(scores.begin());
     double x = line.right() - total();
     pad.begin(EntityKind::mark, "mark:score", {x, line.y, total(), line.height},
-              pad.say("Records so far", "目前的消息"),
-              pad.say("acked {}, lost {}, duplicated {}, out of order {}",
-                      "已确认 {}，丢失 {}，重复 {}，乱序 {}", acked, harm.lost, harm.duplicated,
-                      harm.out_of_order));
+              pad.say("Records so far", "目前的消息"), description);
     for (const Score& score : scores) {
         const Rect rect{x + 4, line.y, width_of(score) - 4, line.height};
         const double lead = score.sign ? 22 : 0;

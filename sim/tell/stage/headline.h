@@ -1,7 +1,7 @@
 #pragma once
 // The line above a recording's board: the faults, the layers and the counts of records.
 
-#include "sim/judge/view/record_ledger.h"
+#include "sim/judge/view/harm.h"
 #include "sim/tell/stage/pad.h"
 
 namespace brokerscope::sim::stage {

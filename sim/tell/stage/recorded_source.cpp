@@ -30,7 +30,7 @@ RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& l
     emphasis.is_aiming = options.tool.value_or(Tool::other) != Tool::other;
     layers = layers_for(scenario).with(options.shown, options.hidden);
     for (const Harm& harm : moment.harms)
-        if (harm.holds_at(now())) harms.push_back(&harm);
+        if (harm.is_on_a_card() && harm.holds_at(now())) harms.push_back(&harm);
     cast_nodes(look);
     cast_topics();
     emphasize(look, options);

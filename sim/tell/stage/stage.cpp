@@ -1,8 +1,8 @@
 #include "sim/tell/stage/stage.h"
 
 #include "core/base/assert.h"
+#include "sim/judge/view/harm.h"
 #include "sim/judge/view/history_writer.h"
-#include "sim/judge/view/record_ledger.h"
 #include "sim/scenario/transactions.h"
 #include "sim/tell/stage/board.h"
 #include "sim/tell/stage/close_ups.h"

@@ -389,8 +389,8 @@ TEST(Story, two_runs_side_by_side_on_one_clock) {
               "choose variant:idempotence", "wait idle", "seek 15ms"});
     const auto* table = it.window.findChild<QTableWidget*>(QStringLiteral("differences"));
     EXPECT_TRUE(table->findItems(QStringLiteral("shop/3"), Qt::MatchExactly).isEmpty());
-    it.lines({"key End", "expect 2 times in the log, charge ×2",
-              "expect once in the log, charge ×1", "key Escape", "refuse 2 times in the log"});
+    it.lines({"key End", "expect charged more than once, twice in the log", "expect charged once",
+              "key Escape", "refuse twice in the log"});
 }
 
 TEST(Story, the_palette_runs_what_is_typed) {

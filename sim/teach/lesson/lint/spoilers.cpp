@@ -1,6 +1,6 @@
 #include "sim/teach/lesson/lint/spoilers.h"
 
-#include "sim/judge/view/record_ledger.h"
+#include "sim/judge/view/harm.h"
 #include "sim/teach/lesson/model/find_stop.h"
 
 #include <fmt/format.h>

@@ -1,5 +1,7 @@
 #include "sim/teach/lesson/play/marks.h"
 
+#include "sim/tell/report/csv_field.h"
+
 #include "core/base/printable.h"
 #include "sim/teach/lesson/model/caption.h"
 #include "sim/teach/lesson/model/lab.h"

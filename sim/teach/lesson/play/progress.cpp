@@ -1,5 +1,7 @@
 #include "sim/teach/lesson/play/progress.h"
 
+#include "sim/tell/report/csv_field.h"
+
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/model/tracks.h"
 #include "sim/teach/lesson/play/progress_json.h"
@@ -105,17 +107,6 @@ void keep_lesson(Json& into, const Json& from) {
 }
 
 }  // namespace
-
-std::string csv_field(const std::string& text) {
-    // A spreadsheet would compute what begins so.
-    if (!text.empty() && std::string_view("=+-@\t\r").contains(text.front()) &&
-        text.find_first_not_of("-0123456789") != std::string::npos)
-        return csv_field("'" + text);
-    if (text.find_first_of(",\"\n\r") == std::string::npos) return text;
-    std::string quoted = "\"";
-    for (const char c : text) quoted += c == '"' ? std::string("\"\"") : std::string(1, c);
-    return quoted + "\"";
-}
 
 bool Progress::finished(std::string_view lesson) const {
     auto at = lessons.find(lesson);

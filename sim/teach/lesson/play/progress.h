@@ -40,9 +40,6 @@ struct Progress {
     static std::expected<Progress, std::string> from_json(std::string_view text);
 };
 
-/// A field of a table: in quotes if it must be, and never a formula.
-std::string csv_field(const std::string& text);
-
 /// `LAB@STUDENT`, so that a mistyped ID loses no work.
 std::string lab_key(std::string_view lab, std::string_view student);
 /// The lesson as this student takes it: in their track, or in their variant.

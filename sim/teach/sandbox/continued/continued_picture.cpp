@@ -80,7 +80,7 @@ const Harm* ContinuedScreen::shown_harm() const {
     for (const Harm& harm : playhead_->recording().harms()) {
         const bool is_known =
             harm.holds_at(playhead_->view().last_event()) || (looks_ahead && harm.lasts());
-        if (is_known && record.value_or(harm.record) == harm.record &&
+        if (is_known && harm.is_on_a_card() && record.value_or(harm.record) == harm.record &&
             (shown == nullptr || harm.is_loss() || !shown->is_loss()))
             shown = &harm;
     }
@@ -124,8 +124,9 @@ std::optional<Callout> ContinuedScreen::outcome(const Marks& pad) const {
     if (is_at_rest())
         said.detail = pad.say(
             "Once the run has settled, {}.", "运行收尾之后，{}。",
-            fmt::format(
-                "{}", fmt::join(account_lines(recording.report().account, pad.language, 2), "; ")));
+            fmt::format("{}", fmt::join(account_lines(recording.report().account,
+                                                      recording.report().effects, pad.language, 2),
+                                        "; ")));
     return said;
 }
 

@@ -4,7 +4,7 @@
 
 #include "core/trace/event_sink.h"
 #include "sim/judge/view/history_writer.h"
-#include "sim/judge/view/record_ledger.h"
+#include "sim/teach/sandbox/model/record_ledger.h"
 
 #include <cstdint>
 #include <memory>
@@ -57,6 +57,9 @@ public:
     const scenario::Scenario& scenario() const;
     std::span<const scenario::Fault> added_faults() const { return added_; }
     std::span<const Firing> firings() const { return firings_; }
+    LiveAccount account(const Deployment& deployment) const {
+        return ledger_.account(view_, deployment);
+    }
     HarmCounts harm() const { return count_harm(ledger_.harms(), view_.last_event()); }
 
     /// Null: it has never started.

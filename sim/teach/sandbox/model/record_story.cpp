@@ -50,6 +50,7 @@ std::string_view check_of(Harm::Kind kind) {
         case Harm::Kind::processed_twice: return "dup-effect";
         case Harm::Kind::written_late: return "order-log";
         case Harm::Kind::processed_late: return "order-key";
+        default: break;
     }
     return {};
 }

@@ -75,6 +75,7 @@ Callout describe(const Pad& pad, const Harm& harm) {
                     ? pad.say("The key has moved to another partition.", "这个键换到了别的分区。")
                     : pad.say("Consumers follow the order of the log.",
                               "消费者按日志里的顺序处理。")};
+        default: break;  // a ledger has no others
     }
     return {};
 }

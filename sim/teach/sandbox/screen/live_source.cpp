@@ -13,7 +13,7 @@ const Harm* shown_harm(const ViewState& state, const RecordLedger& ledger) {
 LiveSource::LiveSource(const Sandbox& sandbox, const ViewState& state, std::string_view tongue)
     : Source(sandbox.run().scenario(), sandbox.run().view(), sandbox.run().history(), tongue),
       topic(sandbox.deployment().topics()[shown_topic(sandbox.deployment(), state)]),
-      account(account_of(sandbox.run(), sandbox.deployment())),
+      account(sandbox.run().account(sandbox.deployment())),
       sandbox_(sandbox),
       run_(sandbox.run()),
       state_(state),

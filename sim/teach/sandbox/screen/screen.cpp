@@ -44,7 +44,7 @@ void Screen::follow_baseline() {
     if (trial == nullptr) return baseline_.reset();
     trial->without.reset();
     if (baseline_->run_until(sandbox_.now(), events_per_frame) && !sandbox_.is_catching_up())
-        trial->without = account_of(*baseline_, sandbox_.deployment()).scores;
+        trial->without = baseline_->account(sandbox_.deployment()).scores;
 }
 
 const Harm* Screen::shown_harm() const {
@@ -150,7 +150,7 @@ void Screen::show_score(Score score) {
     const auto* record = std::get_if<ShownRecord>(&state_.subject);
     const auto* harm = std::get_if<ShownHarm>(&state_.subject);
     if (score != Score::lost && score != Score::duplicated && score != Score::out_of_order) {
-        const LiveAccount account = account_of(sandbox_.run(), sandbox_.deployment());
+        const LiveAccount account = sandbox_.run().account(sandbox_.deployment());
         const auto fits = [&](std::size_t place) {
             const RecordLedger::Record& one = ledger.records()[place];
             return score == Score::sent    ? one.is_sent

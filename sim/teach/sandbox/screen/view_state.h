@@ -3,7 +3,7 @@
 // say.
 
 #include "sim/teach/sandbox/model/deployment.h"
-#include "sim/teach/sandbox/model/live_account.h"
+#include "sim/teach/sandbox/model/playthrough.h"
 #include "sim/teach/sandbox/model/record_story.h"
 #include "sim/teach/sandbox/model/remedy.h"
 #include "sim/teach/sandbox/screen/hosted_screen.h"

@@ -1,5 +1,4 @@
 #include "core/base/hash.h"
-#include "sim/judge/view/fates.h"
 #include "sim/judge/view/view_text.h"
 #include "sim/judge/view/view_timeline.h"
 #include "tests/sim/judge/trace/made_run.h"
@@ -374,17 +373,6 @@ TEST(ViewTimeline, any_seek_shows_what_a_straight_run_showed) {
         }
         EXPECT_EQ(dump(timeline.seek(reader.at(4321).id)), dump(timeline.seek_place(4322)));
     }
-}
-
-TEST(Fates, only_records_that_ended_otherwise_differ) {
-    const Fates first{{"shop/1", {1, {{"charge", 1}}}}, {"shop/2", {2, {{"charge", 2}}}}};
-    const Fates second{{"shop/1", {1, {{"charge", 1}}}}, {"shop/2", {1, {}}}, {"shop/3", {1, {}}}};
-    const std::vector<Difference> found = differences_of(first, second);
-    ASSERT_EQ(found.size(), 2u);
-    EXPECT_EQ(found[0].record, "shop/2");
-    EXPECT_EQ(found[0].first.effects.at("charge"), 2);
-    EXPECT_EQ(found[1].record, "shop/3");
-    EXPECT_EQ(found[1].first, Fate{});
 }
 
 TEST(ViewTimeline, folding_idle_exchanges_changes_nothing_else) {

@@ -4,6 +4,7 @@
 #include "sim/teach/lesson/model/written_text.h"
 #include "sim/teach/lesson/play/marks.h"
 #include "sim/teach/lesson/play/progress_file.h"
+#include "sim/tell/report/csv_field.h"
 #include "tests/support/paths.h"
 #include "tests/support/shell.h"
 

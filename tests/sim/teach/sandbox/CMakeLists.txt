@@ -1,6 +1,6 @@
 brokerscope_test(sim/teach/sandbox
     SOURCES causes_test.cpp continued_test.cpp picture_test.cpp random_actions_test.cpp sandbox_test.cpp
-            saved_test.cpp
+            saved_test.cpp score_test.cpp
     DEPENDS sim/teach/sandbox/continued sim/teach/lesson/play
             sim/teach/sandbox/screen sim/teach/sandbox/model sim/run sim/scenario
     LIBRARIES fmt::fmt)
@@ -13,3 +13,6 @@ foreach(part all_lesson_steps all_scenarios)
         COMMAND test_sim_teach_sandbox --gtest_also_run_disabled_tests --gtest_filter=*${part})
     set_tests_properties(sandbox.continues.${part} PROPERTIES LABELS sweep TIMEOUT 3600)
 endforeach()
+add_test(NAME sandbox.score COMMAND test_sim_teach_sandbox --gtest_filter=SandboxScore.*)
+set_tests_properties(sandbox.score PROPERTIES LABELS sweep TIMEOUT 3600
+    ENVIRONMENT "BROKERSCOPE_FIRST_SEED=1001;BROKERSCOPE_RUNS=1000")

@@ -84,7 +84,7 @@ TEST_F(SandboxPicture, a_large_cluster_marks_its_harm_and_a_click_shows_the_reco
     Script script{.start = {.brokers = 20}};
     script.start.topics[0].settings = {.partitions = 100, .replication_factor = 1};
     screen = Screen(script);
-    const sim::RecordLedger::Record first = run().ledger().records().front();
+    const sim::sandbox::RecordLedger::Record first = run().ledger().records().front();
     const std::string leader = fmt::format("node:{}", run().view().names().text(first.written_by));
     press({"button:power-loss", leader, "button:restart", leader});
     wait(20);

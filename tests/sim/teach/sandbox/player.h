@@ -81,7 +81,7 @@ inline std::int64_t found_by(const sim::Report& report, std::string_view check) 
 /// Each record with its fate, and each harm with its time.
 inline std::string history_of(const sim::sandbox::Playthrough& run) {
     std::string text;
-    for (const sim::RecordLedger::Record& record : run.ledger().records())
+    for (const sim::sandbox::RecordLedger::Record& record : run.ledger().records())
         text += fmt::format("{}/{} {}@{} x{} {} {}\n", run.view().names().text(record.id.client),
                             record.id.number.value, record.partition.index, record.offset.value,
                             record.copies, record.is_acked, record.is_processed);

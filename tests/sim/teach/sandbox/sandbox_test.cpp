@@ -152,8 +152,9 @@ TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_co
         screen.press("button:forward");
         const auto records = run().ledger().records();
         ASSERT_GE(records.size(), first + 3) << key;
-        EXPECT_EQ(
-            std::ranges::count(records, records[first + 1].key, &sim::RecordLedger::Record::key), 3)
+        EXPECT_EQ(std::ranges::count(records, records[first + 1].key,
+                                     &sim::sandbox::RecordLedger::Record::key),
+                  3)
             << key;
     }
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);

@@ -1,7 +1,6 @@
 // Harm is drawn where and when it happens, and it is the harm that the verdict finds.
 
-#include "sim/judge/view/fates.h"
-#include "sim/judge/view/record_ledger.h"
+#include "sim/judge/view/harm.h"
 #include "sim/tell/scene/logs.h"
 #include "sim/tell/scene/side_by_side.h"
 #include "sim/tell/stage/stage.h"
@@ -13,7 +12,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <numeric>
+#include <set>
 
 namespace brokerscope::sim::scene {
 namespace {
@@ -21,16 +20,19 @@ namespace {
 const std::string unclean_election = source_path("scenarios/durability/repl-unclean-election.yaml");
 Look wide_look() { return {light_theme(), "en", {1366, 468}}; }
 
-std::int64_t found_by(const Report& report, std::string_view check) {
-    std::int64_t most = 0;
-    for (const CheckRow& row : report.checks)
-        if (row.name == check) most = std::max(most, row.found);
-    return most;
-}
-
 std::int64_t lasting(const Recording& run, Harm::Kind kind) {
     return std::ranges::count_if(
         run.harms(), [&](const Harm& harm) { return harm.kind == kind && harm.lasts(); });
+}
+
+/// The kinds of event at which such harm happens.
+std::set<std::string_view> events_of(const Recording& run, Harm::Kind kind) {
+    TraceReader reader(run.store());
+    std::set<std::string_view> kinds;
+    for (const Harm& harm : run.harms())
+        if (harm.kind == kind)
+            kinds.insert(trace::kind_of(reader.at(reader.lower_bound(harm.since)).payload));
+    return kinds;
 }
 
 bool has_harm_colour(const DrawList& list) {
@@ -70,34 +72,11 @@ TEST(Harm, a_consumer_that_chooses_where_to_start_has_lost_nothing) {
     EXPECT_EQ(lasting(film.recording(), Harm::Kind::skipped), 0);
 }
 
-TEST(Harm, the_ledger_agrees_with_the_verdict) {
-    for (const std::string& file : library_files()) {
-        Film film(file);
-        const Recording& run = film.recording();
-        const auto found = [&](std::string_view check) { return found_by(run.report(), check); };
-        SCOPED_TRACE(run.scenario().id);
-        const HarmCounts counts = count_harm(run.harms(), film.at(film.end()).view.last_event());
-        // One record can be found by several checks, and be repeated several times.
-        const auto lost = {found("lost-acked"), found("lost-effect"), found("lost-delivery")};
-        EXPECT_GE(counts.lost, std::max(found("lost-acked"), found("lost-effect")));
-        EXPECT_LE(counts.lost, std::accumulate(lost.begin(), lost.end(), std::int64_t{0}));
-        EXPECT_EQ(counts.duplicated > 0, found("dup-log") + found("dup-effect") > 0);
-        EXPECT_LE(lasting(run, Harm::Kind::lost), found("lost-acked"));
-        EXPECT_EQ(lasting(run, Harm::Kind::written_twice), found("dup-log"));
-        EXPECT_LE(lasting(run, Harm::Kind::processed_twice), found("dup-effect"));
-        // The checks count pairs, and the ledger counts records.
-        EXPECT_EQ(lasting(run, Harm::Kind::written_late) > 0, found("order-log") > 0);
-        EXPECT_EQ(lasting(run, Harm::Kind::processed_late) > 0, found("order-key") > 0);
-    }
-}
-
 TEST(Harm, the_output_of_a_zombie_is_a_duplicate_from_its_commit_on) {
     const Film film(source_path("scenarios/transactions/txn-zombie-generation.yaml"));
-    TraceReader reader(film.recording().store());
     ASSERT_EQ(lasting(film.recording(), Harm::Kind::written_twice), 3);
-    for (const Harm& harm : film.recording().harms())
-        EXPECT_EQ(trace::kind_of(reader.at(reader.lower_bound(harm.since)).payload),
-                  "marker.appended");
+    EXPECT_EQ(events_of(film.recording(), Harm::Kind::written_twice),
+              std::set<std::string_view>{"marker.appended"});
 }
 
 TEST(Harm, a_record_of_a_hanging_transaction_does_not_look_committed) {
@@ -109,10 +88,9 @@ TEST(Harm, a_record_of_a_hanging_transaction_does_not_look_committed) {
 
 TEST(Harm, aborted_records_are_lost_when_their_transaction_is_reported_as_committed) {
     const Film film(source_path("scenarios/transactions/txn-epoch-bump-inside.yaml"));
-    TraceReader reader(film.recording().store());
     ASSERT_EQ(lasting(film.recording(), Harm::Kind::lost), 2);
-    for (const Harm& harm : film.recording().harms())
-        EXPECT_EQ(trace::kind_of(reader.at(reader.lower_bound(harm.since)).payload), "txn.ended");
+    EXPECT_EQ(events_of(film.recording(), Harm::Kind::lost),
+              std::set<std::string_view>{"txn.ended"});
 }
 
 TEST(Harm, records_are_lost_when_a_reset_jumps_over_them) {
@@ -129,7 +107,7 @@ TEST(Harm, lost_records_are_counted_and_stay_in_their_place) {
     Film film(unclean_election);
     const DrawList list = stage::draw(film.at(film.end()), wide_look());
     EXPECT_EQ(list.find("mark:score")->description,
-              "acked 12, lost 4, duplicated 0, out of order 0");
+              "acked 12, lost 4, duplicated 0, out of order 0, 2 reused offsets");
     // Offsets 6 and 7 were taken again, by the records after the ghosts.
     double x = list.find("record:orders/0@broker-2#5")->bounds.x;
     for (const char* id :
@@ -170,13 +148,6 @@ TEST(Harm, a_record_out_of_order_is_marked) {
         EXPECT_TRUE(std::ranges::any_of(list.entities, [](const Entity& entity) {
             return entity.kind == EntityKind::record && entity.description.contains("out of order");
         }));
-}
-
-TEST(Comparing, differences_are_sorted_by_number) {
-    const Fates some{{"shop/10", {1}}, {"shop/7", {1}}, {"app/12", {1}}};
-    std::vector<std::string> names;
-    for (const Difference& row : differences_of(some, {})) names.push_back(row.record);
-    EXPECT_EQ(names, (std::vector<std::string>{"app/12", "shop/7", "shop/10"}));
 }
 
 TEST(Comparing, both_sides_have_one_scale_and_their_titles) {

@@ -1,6 +1,9 @@
-#include "sim/teach/sandbox/model/live_account.h"
+// The classes of the records in a ledger. See record_ledger.h.
 
 #include "core/base/assert.h"
+#include "sim/judge/view/history.h"
+#include "sim/teach/sandbox/model/deployment.h"
+#include "sim/teach/sandbox/model/record_ledger.h"
 
 #include <algorithm>
 #include <map>
@@ -13,6 +16,7 @@ namespace {
 std::optional<Score> score_of(RecordClass of) {
     switch (of) {
         case RecordClass::once:
+        case RecordClass::withdrawn:
         case RecordClass::repeated: return Score::processed;
         case RecordClass::waiting: return Score::waiting;
         case RecordClass::failed:
@@ -29,10 +33,10 @@ std::optional<Score> score_of(RecordClass of) {
 /// How far each topic's groups have come.
 class GroupProgress {
 public:
-    GroupProgress(const Playthrough& run, const Deployment& deployment)
-        : done_(run.ledger().records().size()) {
-        for (const Topic& topic : deployment.topics()) add_topic(run, topic, false);
-        for (const Topic& topic : deployment.deleted_topics()) add_topic(run, topic, true);
+    GroupProgress(const RecordLedger& ledger, const ClusterView& view, const Deployment& deployment)
+        : done_(ledger.records().size()) {
+        for (const Topic& topic : deployment.topics()) add_topic(ledger, view, topic, false);
+        for (const Topic& topic : deployment.deleted_topics()) add_topic(ledger, view, topic, true);
     }
 
     /// Apart from its producer's buffer, and from harm.
@@ -54,13 +58,14 @@ private:
         bool is_deleted = false;
     };
 
-    void add_topic(const Playthrough& run, const Topic& topic, bool is_deleted) {
-        const trace::Name* name = run.view().names().find(topic.name);
+    void add_topic(const RecordLedger& ledger, const ClusterView& view, const Topic& topic,
+                   bool is_deleted) {
+        const trace::Name* name = view.names().find(topic.name);
         if (name == nullptr) return;
         topics_[*name] = {topic.groups.size(), is_deleted};
         for (std::size_t turn = 0; turn < topic.groups.size(); ++turn)
             for (int index = 0; index < topic.settings.partitions; ++index)
-                add(run.ledger(), topic.groups[turn], {*name, index}, turn);
+                add(ledger, topic.groups[turn], {*name, index}, turn);
     }
 
     /// A record advances only from `turn`, so a duplicate cannot stand in for another group.
@@ -81,20 +86,19 @@ bool LiveAccount::counts_as(std::size_t place, Score score) const {
     return score_of(classes[place]) == score;
 }
 
-LiveAccount account_of(const Playthrough& run, const Deployment& deployment) {
-    const RecordLedger& ledger = run.ledger();
-    const GroupProgress progress(run, deployment);
+LiveAccount RecordLedger::account(const ClusterView& view, const Deployment& deployment) const {
+    const GroupProgress progress(*this, view, deployment);
     LiveAccount account;
     std::vector<RecordClass>& classes = account.classes;
-    classes.reserve(ledger.records().size());
-    for (const RecordLedger::Record& record : ledger.records())
+    classes.reserve(records().size());
+    for (const RecordLedger::Record& record : records())
         classes.push_back(progress.class_of(record, classes.size()));
-    for (const ProducerView& producer : run.view().producers())
+    for (const ProducerView& producer : view.producers())
         for (const RecordId id : buffered_records(producer))
-            if (const auto at = ledger.place_of(id); at && classes[*at] == RecordClass::dropped)
+            if (const auto at = place_of(id); at && classes[*at] == RecordClass::dropped)
                 classes[*at] = RecordClass::waiting;
-    for (const Harm& harm : ledger.harms())
-        if (const auto at = ledger.place_of(harm.record); at && harm.lasts() && harm.is_loss())
+    for (const Harm& harm : harms())
+        if (const auto at = place_of(harm.record); at && harm.lasts() && harm.is_loss())
             classes[*at] = harm.is_in_log() ? RecordClass::lost : RecordClass::skipped;
 
     Scores& scores = account.scores;
@@ -103,11 +107,11 @@ LiveAccount account_of(const Playthrough& run, const Deployment& deployment) {
             ++scores[*score];
             ++scores[Score::sent];
         }
-    ASSERT(scores[Score::sent] == ledger.sent(), "every record must be in exactly one class");
-    const HarmCounts harm = run.harm();
+    ASSERT(scores[Score::sent] == sent(), "every record must be in exactly one class");
+    const HarmCounts harm = count_harm(harms_, view.last_event());
     scores[Score::duplicated] = harm.duplicated;
     scores[Score::out_of_order] = harm.out_of_order;
-    scores[Score::acked] = ledger.acked();
+    scores[Score::acked] = acked();
     return account;
 }
 

@@ -1,8 +1,9 @@
 #pragma once
-// What has become of each record so far, and which records have come to harm: a fold of the trace,
-// next to a ClusterView.
+// What has become of each record of a sandbox so far: a fold of its events, next to a ClusterView.
+// Only a run that is still going on needs this. A finished one has its account.
 
 #include "sim/events/record_index.h"
+#include "sim/judge/account/account.h"
 #include "sim/judge/view/cluster_view.h"
 #include "sim/judge/view/harm.h"
 #include "sim/scenario/scenario.h"
@@ -16,18 +17,37 @@
 #include <tuple>
 #include <vector>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::sandbox {
 
-/// Numbers of records. A record that is harmed twice in the same way counts once.
-struct HarmCounts {
-    std::int64_t lost = 0;
-    std::int64_t duplicated = 0;
-    std::int64_t out_of_order = 0;
-    bool any() const { return lost + duplicated + out_of_order > 0; }
-    friend bool operator==(const HarmCounts&, const HarmCounts&) = default;
+class Deployment;
+
+/// The numbers of the scoreboard. `sent` is the sum of the five after it.
+enum class Score : std::uint8_t {
+    sent,
+    processed,  ///< by every group of its topic
+    waiting,
+    failed,  ///< or dropped by a producer that crashed
+    lost,    ///< or skipped by a group
+    removed,
+    duplicated,
+    out_of_order,
+    acked,
 };
-/// Of the harm that holds after `event`.
-HarmCounts count_harm(std::span<const Harm> harms, trace::EventId event);
+
+struct Scores {
+    std::array<std::int64_t, std::to_underlying(Score::acked) + 1> counts{};
+    std::int64_t operator[](Score score) const { return counts[std::to_underlying(score)]; }
+    std::int64_t& operator[](Score score) { return counts[std::to_underlying(score)]; }
+};
+
+struct LiveAccount {
+    /// By place in the ledger. A processed record is `once`, and one that is not sent is `unknown`.
+    std::vector<RecordClass> classes;
+    Scores scores;
+
+    /// Pre: `score` is one of the five classes.
+    bool counts_as(std::size_t place, Score score) const;
+};
 
 class RecordLedger {
 public:
@@ -78,6 +98,8 @@ public:
         return known == reader_of_.end() ? std::string_view() : readers_[known->second].name;
     }
 
+    /// Every record that was sent is in exactly one of the classes that a report uses.
+    LiveAccount account(const ClusterView& view, const Deployment& deployment) const;
     std::int64_t sent() const { return sent_; }
     std::int64_t acked() const { return acked_; }
     std::int64_t processed() const { return processed_; }
@@ -103,6 +125,7 @@ private:
     struct Progress {
         std::size_t copies = 0;  ///< up to the latest that it polled
         core::Offset end{0};     ///< after the highest offset that it polled
+        core::Offset start{0};   ///< where it resumes; 0 once a consumer has polled from there
     };
     struct Reader {
         std::string name;
@@ -110,6 +133,7 @@ private:
         std::map<std::pair<trace::Name, std::uint64_t>, Effect> latest;  ///< by producer and key
         std::map<trace::Partition, std::vector<Effect>> effects;
         bool stores = false;  ///< what it has polled is in its database, and survives a crash
+        bool is_share = false;
         std::vector<bool> has_polled;  ///< by record
         std::map<trace::Partition, Progress> progress;
     };
@@ -138,4 +162,4 @@ private:
     std::int64_t processed_ = 0;
 };
 
-}  // namespace brokerscope::sim
+}  // namespace brokerscope::sim::sandbox

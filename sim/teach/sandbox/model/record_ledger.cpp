@@ -1,10 +1,10 @@
-#include "sim/judge/view/record_ledger.h"
+#include "sim/teach/sandbox/model/record_ledger.h"
 
 #include "sim/scenario/transactions.h"
 
 #include <algorithm>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::sandbox {
 
 /// What each kind of event changes in a ledger.
 class LedgerFold {
@@ -77,6 +77,10 @@ public:
             if (fact.epoch >= log.epoch) add_copy(log, log.copies.size() - 1);
             review(place);
         }
+        for (RecordLedger::Reader& reader : ledger_.readers_)
+            if (const auto own = reader.progress.find(fact.partition);
+                own != reader.progress.end() && fact.base_offset < own->second.start)
+                move_to(reader, fact.partition, own->second.start);
     }
 
     /// From now on the partition consists of what this broker has.
@@ -167,6 +171,30 @@ public:
 
     void operator()(const trace::NodeCrashed&) { abandon(); }
     void operator()(const trace::NodeStopped&) { abandon(); }
+    /// After a failed commit, an application that commits first seeks back and drops its poll. The
+    /// commit may have been stored anyway, and then the next owner starts after those records.
+    void operator()(const trace::PositionReset& fact) {
+        if (view_.names().text(fact.policy) == "seek") {
+            auto held = ledger_.held_.lower_bound({event_.node, fact.partition, fact.to});
+            while (held != ledger_.held_.end() && std::get<0>(held->first) == event_.node &&
+                   std::get<1>(held->first) == fact.partition)
+                ledger_.abandoned_.insert(ledger_.held_.extract(held++));
+            return;
+        }
+        find_skipped([&](const RecordLedger::Reader& reader, trace::Partition partition) {
+            return partition == fact.partition && &reader == reader_of(event_.node)
+                       ? std::optional(fact.to)
+                       : std::nullopt;
+        });
+        if (const auto reader = ledger_.reader_of_.find(view_.names().text(event_.node));
+            reader != ledger_.reader_of_.end())
+            move_to(ledger_.readers_[reader->second], fact.partition, fact.to);
+    }
+    void operator()(const trace::ShareAdvanced& fact) {
+        for (RecordLedger::Reader& reader : ledger_.readers_)
+            if (reader.name == view_.names().text(fact.group))
+                move_to(reader, fact.partition, fact.start_offset);
+    }
     void operator()(const trace::ShareReleased& fact) { give_back(fact); }
     void operator()(const trace::ShareAccepted& fact) { finish_shared(fact); }
     void operator()(const trace::ShareArchived& fact) {
@@ -314,6 +342,7 @@ private:
     }
 
     void begin(Place place, Harm harm) {
+        harm.origin = ledger_.index_.origin(harm.record);
         harm.time = event_.time;
         harm.since = event_.id;
         if (harm.kind != Kind::processed_twice && harm.kind != Kind::processed_late)
@@ -351,25 +380,51 @@ private:
         if (reader.has_polled[place]) return;
         reader.has_polled[place] = true;
         RecordLedger::Progress& progress = reader.progress[partition];
+        if (!reader.is_share) progress.start = core::Offset{0};
         const auto ahead = std::span(ledger_.logs_[partition].copies).subspan(progress.copies);
         const auto polled = std::ranges::find_if(
             ahead, [&](const Copy& copy) { return copy.record == place && copy.offset == offset; });
         const core::Offset end = std::exchange(progress.end, std::max(progress.end, offset + 1));
         if (polled == ahead.end() || !polled->is_present) return;
-        for (const Copy& copy : std::span(ahead.begin(), polled)) {
-            const RecordId id = ledger_.records_[copy.record].id;
-            if (!copy.is_present || copy.offset >= end || reader.has_polled[copy.record] ||
-                ledger_.transactional_.contains(view_.names().text(id.client)))
-                continue;
-            begin(copy.record, {.kind = Kind::skipped,
-                                .record = id,
-                                .partition = partition,
-                                .offset = copy.offset,
-                                .other = ledger_.records_[place].id,
-                                .other_offset = offset,
-                                .node = event_.node});
-        }
+        for (const Copy& copy : std::span(ahead.begin(), polled))
+            if (copy.offset < end)
+                skip(reader, copy,
+                     {.partition = partition,
+                      .other = ledger_.records_[place].id,
+                      .other_offset = offset,
+                      .node = event_.node});
         progress.copies += static_cast<std::size_t>(polled - ahead.begin()) + 1;
+    }
+
+    /// The same if no later record is polled: the group resumes at `position`.
+    void move_to(RecordLedger::Reader& reader, trace::Partition partition, core::Offset position) {
+        reader.progress[partition].start = position;
+        // A consumer's position beyond the end of the log is out of range, and will be reset.
+        const std::vector<Copy>& copies = ledger_.logs_[partition].copies;
+        if (copies.empty() || (!reader.is_share && position > copies.back().offset + 1)) return;
+        const auto index = static_cast<std::size_t>(&reader - ledger_.readers_.data());
+        const auto member = std::ranges::find_if(
+            ledger_.reader_of_, [&](const auto& one) { return one.second == index; });
+        const trace::Name* node = view_.names().find(member->first);
+        reader.has_polled.resize(ledger_.records_.size());
+        const std::size_t first = reader.progress[partition].copies;
+        for (const Copy& copy : std::span(copies).subspan(first))
+            if (node != nullptr && copy.offset < position)
+                skip(reader, copy, {.partition = partition, .node = *node});
+    }
+
+    void skip(const RecordLedger::Reader& reader, const Copy& copy, Harm harm) {
+        harm.kind = Kind::skipped;
+        harm.record = ledger_.records_[copy.record].id;
+        harm.offset = copy.offset;
+        const auto [first, last] = ledger_.lasting_.equal_range(copy.record);
+        const bool is_known = std::any_of(first, last, [&](const auto& one) {
+            const Harm& known = ledger_.harms_[one.second];
+            return known.kind == Kind::skipped && reader_of(known.node) == &reader;
+        });
+        if (copy.is_present && !is_known && !reader.has_polled[copy.record] &&
+            !ledger_.transactional_.contains(view_.names().text(harm.record.client)))
+            begin(copy.record, harm);
     }
 
     /// The process is gone, and with it the records that it had polled.
@@ -431,7 +486,8 @@ RecordLedger::RecordLedger(const scenario::Scenario& scenario) {
         if (known == readers_.end())
             readers_.push_back(
                 {.name = name,
-                 .stores = client.consumer->process.commit.when == scenario::Commit::When::stored});
+                 .stores = client.consumer->process.commit.when == scenario::Commit::When::stored,
+                 .is_share = client.consumer->is_share});
     }
 }
 
@@ -469,17 +525,4 @@ std::span<const RecordLedger::Effect> RecordLedger::effects(const std::string& r
     return found == known->effects.end() ? std::span<const Effect>() : found->second;
 }
 
-HarmCounts count_harm(std::span<const Harm> harms, trace::EventId event) {
-    std::set<RecordId> lost, duplicated, out_of_order;
-    for (const Harm& harm : harms) {
-        if (harm.since > event) break;
-        if (harm.holds_at(event))
-            (harm.is_loss()        ? lost
-             : harm.is_duplicate() ? duplicated
-                                   : out_of_order)
-                .insert(harm.record);
-    }
-    return {std::ssize(lost), std::ssize(duplicated), std::ssize(out_of_order)};
-}
-
-}  // namespace brokerscope::sim
+}  // namespace brokerscope::sim::sandbox

@@ -1,4 +1,4 @@
-#include "sim/judge/view/fates.h"
+#include "sim/compat/fates.h"
 
 #include "sim/judge/view/record_at.h"
 
