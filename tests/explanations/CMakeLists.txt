@@ -1,6 +1,6 @@
 # Properties of the explanations of random runs: 12 always, 400 with `ctest -L sweep`.
 brokerscope_test(explanations
-    SOURCES cases_test.cpp kafka_view_test.cpp properties_test.cpp
+    SOURCES cases_test.cpp kafka_view_test.cpp properties_test.cpp remedies_test.cpp
     DEPENDS sim/experiment/explain sim/experiment/generate sim/session
     LIBRARIES fmt::fmt)
 add_dependencies(test_explanations brokerscope)

@@ -15,6 +15,16 @@ bool is_only_a_precursor(const Harm& harm) {
     return std::ranges::any_of(precursors, [&](Check check) { return harm.name == check; });
 }
 
+/// A scenario that expects an exact number of processed records has said how many repeats it wants.
+bool is_expected_repeat(const Harm& harm, const Harm& fixed, const Outcome& after) {
+    return fixed.name == "processed" && fixed.expected &&
+           fixed.expected->relation == scenario::Comparison::Relation::equal &&
+           is_gone(fixed, after) &&
+           (harm.name == Check::dup_effect ||
+            (harm.kind == Harm::Kind::records && harm.end == RecordEnd::repeated)) &&
+           fixed.expected->value > delivery_of(after.report).total;
+}
+
 std::vector<Attempt::NewHarm> new_harms_in(const Outcome& before, const Outcome& after,
                                            const Harm& fixed) {
     std::vector<Attempt::NewHarm> found;
@@ -26,7 +36,9 @@ std::vector<Attempt::NewHarm> new_harms_in(const Outcome& before, const Outcome&
                      : harm.kind >= Harm::Kind::not_judged)
             continue;
         const std::int64_t was = value_of(harm, before).value_or(0);
-        if (harm.amount <= (is_stall ? 2 * was : was) || is_only_a_precursor(harm)) continue;
+        if (harm.amount <= (is_stall ? 2 * was : was) || is_only_a_precursor(harm) ||
+            is_expected_repeat(harm, fixed, after))
+            continue;
         const std::vector<CheckRow::Seen> cases = cases_of(harm, after);
         const bool follows = std::ranges::any_of(found, [&](const Attempt::NewHarm& known) {
             return known.harm.name == harm.name ||
@@ -41,7 +53,7 @@ std::vector<Attempt::NewHarm> new_harms_in(const Outcome& before, const Outcome&
 /// A lost record that is now reported as failed is still not delivered.
 bool needs_more_delivered(const Harm& harm, const Report& report) {
     const bool is_loss = harm.name.starts_with("lost-") || harm.name == Check::unseen ||
-                         (harm.kind == Harm::Kind::records && harm.end != RecordEnd::repeated);
+                         (harm.kind == Harm::Kind::records && !is_delivered(harm.end));
     return is_loss && delivery_of(report, harm.topic).missing() > 0;
 }
 

@@ -38,6 +38,36 @@ void add_room_for_replicas(const ScenarioSettings& settings, const scenario::Top
             settings.change(Scope::layout, topic.name, "replicas", fmt::format("{}", lists)));
 }
 
+/// Whether a client or a fault names what the change takes away: a partition or a group.
+bool removes_what_is_named(const ScenarioSettings& settings, const Setting& setting) {
+    if (setting.key == "group.id")
+        return !setting.was.empty() &&
+               std::ranges::any_of(std::array{"group: ", "group ", "owner("},
+                                   [&](const char* before) {
+                                       return settings.names("faults", before + setting.was);
+                                   });
+    if (setting.key != "partitions") return false;
+    const scenario::Topic& topic = *settings.scenario().topic(setting.target);
+    for (std::int32_t index = 1; index < topic.partitions_max(); ++index)
+        for (const char* part : {"clients", "faults", "until"})
+            if (settings.names(part, fmt::format("{}/{}", topic.name, index))) return true;
+    return std::ranges::any_of(settings.clients(), [&](const scenario::Client* client) {
+        return client->producer &&
+               std::ranges::any_of(client->producer->send, [&](const scenario::Send& send) {
+                   return send.topic == topic.name && send.partition > 0;
+               });
+    });
+}
+
+void keep_first_partition(const ScenarioSettings& settings, const scenario::Topic& topic,
+                          std::vector<Setting>& changed) {
+    if (topic.replicas.empty()) return;
+    std::vector<std::int32_t> ids;
+    for (const core::BrokerId id : topic.replicas.front()) ids.push_back(id.value);
+    changed.push_back(
+        settings.change(Scope::layout, topic.name, "replicas", fmt::format("[{}]", ids)));
+}
+
 /// librdkafka has its own names for the assignors.
 std::string spelled_for(std::string_view profile, std::string value) {
     if (!profile.starts_with("librdkafka")) return value;
@@ -58,13 +88,20 @@ void add_change(const ScenarioSettings& settings, const Remedy& row, const std::
         const auto lookup = [&](Scope scope, std::string_view key) {
             return settings.get(scope, target, replaced(key, '*', item));
         };
-        for (const NewValue& one : changes_of(row, lookup))
-            change.settings.push_back(
-                settings.change(one.scope, target, replaced(one.key, '*', item),
-                                spelled_for(profile, replaced(one.value, '$', target))));
+        for (const NewValue& one : changes_of(row, lookup)) {
+            const std::string key = replaced(one.key, '*', item);
+            if (one.value != "null" || change.settings.empty() ||
+                settings.is_written(one.scope, target, key))
+                change.settings.push_back(
+                    settings.change(one.scope, target, key,
+                                    spelled_for(profile, replaced(one.value, '$', target))));
+        }
     }
-    if (change.settings.empty() || change.settings.front().value == change.settings.front().was)
+    if (change.settings.empty() || change.settings.front().value == change.settings.front().was ||
+        removes_what_is_named(settings, change.settings.front()))
         return;
+    if (first == "partitions")
+        keep_first_partition(settings, *settings.scenario().topic(target), change.settings);
     if (first == "replication.factor")
         add_room_for_replicas(settings, *settings.scenario().topic(target), change.settings);
     if (!contains(changes, change)) changes.push_back(std::move(change));
@@ -109,12 +146,30 @@ Changes throttled_moves(const scenario::Scenario& scenario) {
     return changes;
 }
 
+/// Consumers with the same side effect join the group of the first, and so use its offsets.
+Changes joined_groups(const ScenarioSettings& settings) {
+    std::map<std::string, std::string> groups;
+    Changes changes;
+    for (const scenario::Client* client : settings.clients()) {
+        if (!client->consumer || client->consumer->is_share) continue;
+        const std::string& effect = client->consumer->process.effect;
+        const std::string group = client->consumer->group();
+        if (effect.empty() || group.empty()) continue;
+        const std::string& first = groups.try_emplace(effect, group).first->second;
+        if (first != group)
+            changes.push_back({.settings = {settings.change(Scope::consumer, client->family,
+                                                            "group.id", first)}});
+    }
+    return changes;
+}
+
 }  // namespace
 
 std::vector<Changes> changes_for(const ScenarioSettings& settings, const Leads& leads) {
     std::vector<Changes> all;
     if (leads.clues.contains("reassign") && (leads.symptoms & symptom::slow) != 0)
         all.push_back(throttled_moves(settings.scenario()));
+    if (leads.clues.contains("two-groups")) all.push_back(joined_groups(settings));
     for (const Remedy& row : remedies()) {
         const auto is_clue = [&](const std::string& clue) { return is_one_of(clue, row.clues); };
         const bool helps = row.helps == symptom::any || (row.helps & leads.symptoms) != 0;

@@ -32,6 +32,19 @@ bool is_left_to_the_table(const Setting& reset, const std::vector<Changes>& cand
            });
 }
 
+/// The candidates, each without the changes that are invalid for their own client or topic, so that
+/// those cannot take the others with them.
+std::vector<Changes> candidates_for(const Lab& lab, const ScenarioSettings& settings,
+                                    const Leads& leads) {
+    std::vector<Changes> candidates = changes_for(settings, leads);
+    for (Changes& changes : candidates)
+        if (changes.size() > 1 && !lab.accepts(options_of(changes)))
+            std::erase_if(changes,
+                          [&](const Change& one) { return !lab.accepts(options_of({one})); });
+    std::erase(candidates, Changes{});
+    return candidates;
+}
+
 class FixSearch {
 public:
     FixSearch(Lab& lab, const Harm& harm, const Faults& needed)
@@ -118,7 +131,7 @@ Fixes find_fixes(Lab& lab, const Harm& harm, const ScenarioSettings& settings, c
                  const Leads& leads, const std::vector<Setting>& resets) {
     lab.renew_budget();
     const std::size_t skipped = lab.skipped();
-    std::vector<Changes> candidates = changes_for(settings, leads);
+    std::vector<Changes> candidates = candidates_for(lab, settings, leads);
     for (const Setting& reset : resets)
         if (!is_left_to_the_table(reset, candidates)) candidates.push_back({{.settings = {reset}}});
     FixSearch search(lab, harm, needed);
@@ -133,7 +146,7 @@ Fixes find_fixes(Lab& lab, const Harm& harm, const ScenarioSettings& settings, c
             next.symptoms |= symptoms_of(added.harm);
             next.clues.insert(added.harm.name);
         }
-        search.try_together(fix->changes, changes_for(settings, next));
+        search.try_together(fix->changes, candidates_for(lab, settings, next));
     }
     Fixes fixes{std::move(search.attempts), lab.skipped() == skipped};
     lab.renew_budget();

@@ -16,6 +16,8 @@ constexpr std::string_view on_failure = R"("on.failure")", on_restart = R"("on.r
                            assignor = "partition.assignment.strategy",
                            in_flight = "max.in.flight.requests.per.connection";
 constexpr Edit subscribes{require, application, "subscribe", "*"};
+constexpr Edit has_offsets{require, application, "share-consumer", ""};
+constexpr Edit has_no_transactions{require, application, R"(producer."transactional.id")", ""};
 constexpr Edit is_classic{require, consumer, "group.protocol", "classic"};
 constexpr Edit no_auto_commit{set, consumer, "enable.auto.commit", "false"};
 constexpr Symptoms delayed = slow | unwritten | stopped;
@@ -67,7 +69,9 @@ std::vector<Remedy> for_share_groups() {
         {"renew-locks",
          any,
          "lock-expired",
-         {explicitly, {set, application, "process.renew", "5s"}}},
+         {explicitly,
+          {set, application, "process.renew", "5s"},
+          {replace, application, R"(process."hands.over")", "false"}}},
         {"longer-locks",
          any,
          "lock-expired",
@@ -87,7 +91,7 @@ std::vector<Remedy> for_share_groups() {
          {{set, group, "share.isolation.level", "read_committed"}}},
         {"finish-before-poll",
          any,
-         "accepted-early",
+         "accepted-early|worked-after-revoke",
          {{replace, application, R"(process."hands.over")", "false"}}},
     };
 }
@@ -194,6 +198,14 @@ std::vector<Remedy> producing() {
           {require, producer, "retries", "0"},
           {set, producer, "retries", "2147483647"}}},
         {"one-in-flight", any, "overtaken|out-of-sequence", {{at_most, producer, in_flight, "1"}}},
+        {"add-key",
+         reordered,
+         "no-key",
+         {{require, application, "send.*.key", ""},
+          {set, application, "send.*.key", "$"},
+          {replace, producer, "partitioner.class", "null"}},
+         {"Records with the same key keep their order, so use the ID of what must stay in order.",
+          "相同键的消息保持顺序，因此应以需要保序的对象的 ID 作为键。"}},
         {"use-keys", reordered, "", {{set, producer, "partitioner.ignore.keys", "false"}}},
         {"default-partitioner", reordered, "", {{replace, producer, "partitioner.class", "null"}}},
         {"java-partitioner",
@@ -201,9 +213,14 @@ std::vector<Remedy> producing() {
          "two-partitions",
          {{replace, producer, "partitioner", "murmur2_random"}}},
         {"any-partition", reordered, "", {{replace, application, "send.*.partition", "null"}}},
+    };
+}
+
+std::vector<Remedy> resending() {
+    return {
         {"outbox",
          unwritten,
-         "ghost-effect",
+         "ghost-effect|withdrawn|producer-ended",
          {{replace, application, "database.*.write", "outbox"}}},
         {"resend-failures",
          unwritten,
@@ -276,6 +293,16 @@ std::vector<Remedy> consuming() {
          "",
          {{replace, application, "process.commit.upto", "contiguous"}}},
         {"commit-next", reread, "", {{replace, application, "process.commit.offset", "next"}}},
+        {"commit-epoch",
+         any,
+         "commit-without-epoch",
+         {has_offsets,
+          {require, application, commit_when, "after|before|stored"},
+          {set, application, "process.commit.epoch", "true"}},
+         {"In Java, commit ConsumerRecords.nextOffsets(), or pass leaderEpoch() to "
+          "OffsetAndMetadata.",
+          "在 Java 中，可提交 ConsumerRecords.nextOffsets()，或把 leaderEpoch() 传给 "
+          "OffsetAndMetadata。"}},
         {"commit-on-revoke",
          reread,
          "",
@@ -308,11 +335,15 @@ std::vector<Remedy> processing() {
         {"park-key",
          slow_read,
          "processing-failed",
-         {{replace, application, on_error, "park-key"}}},
+         {has_offsets, has_no_transactions, {replace, application, on_error, "park-key"}}},
         {"workers-by-key",
          reordered,
          "parallel-workers",
          {{replace, application, "process.threads.by", "key"}}},
+        {"workers-by-partition",
+         reordered,
+         "parallel-workers",
+         {{replace, application, "process.threads.by", "partition"}}},
         {"one-worker",
          reordered,
          "order-global",
@@ -328,6 +359,7 @@ std::vector<Remedy> processing() {
          any,
          "dup-effect|repeated",
          {{require, application, "process", "*"},
+          {require, application, "process.emit", ""},
           {require, application, "process.sink", ""},
           {set, application, "process.sink", "{sqlite: effects, inbox: insert-first}"}},
          {"An inbox is a deduplication table in the side effect's own database.",
@@ -367,7 +399,11 @@ std::vector<Remedy> waiting() {
         {"consumer-protocol",
          slow_read,
          "slow-rebalance",
-         {subscribes, {set, consumer, "group.protocol", "consumer"}}},
+         {subscribes,
+          {set, consumer, "group.protocol", "consumer"},
+          {replace, consumer, "session.timeout.ms", "null"},
+          {replace, consumer, "heartbeat.interval.ms", "null"},
+          {replace, consumer, assignor, "null"}}},
         {"no-initial-delay",
          slow_read,
          "first-rebalance",
@@ -390,7 +426,8 @@ std::vector<Remedy> waiting() {
         {"more-workers",
          slow_read,
          "backlog",
-         {{require, application, "process.threads.count", "1|2|3|4"},
+         {has_no_transactions,
+          {require, application, "process.threads.count", "1|2|3|4"},
           {set, application, "process.threads", "{count: 8, by: key}"}}},
         {"read-from-leader",
          slow_read,
@@ -446,6 +483,13 @@ std::vector<Remedy> tradeoffs() {
          {{set, topic, "unclean.leader.election.enable", "true"}},
          risk,
          true},
+        {"compaction",
+         any,
+         "retention-time|retention-size",
+         {{set, topic, "cleanup.policy", "compact"}},
+         {"Compaction keeps only the last record of each key.",
+          "日志压缩只保留每个键的最后一条消息。"},
+         true},
         {"skip-errors",
          slow_read | stopped,
          "processing-failed",
@@ -463,7 +507,7 @@ std::span<const Remedy> remedies() {
         using namespace remedy_rows;
         std::vector<Remedy> rows;
         for (const auto part : {versions_and_names, durability, for_share_groups, limits, producing,
-                                consuming, processing, waiting, failover, tradeoffs})
+                                resending, consuming, processing, waiting, failover, tradeoffs})
             for (Remedy& row : part()) rows.push_back(std::move(row));
         return rows;
     }();

@@ -151,6 +151,13 @@ std::optional<std::string> ScenarioSettings::get(Scope scope, std::string_view t
     if (scope == Scope::producer || scope == Scope::consumer) {
         const scenario::Settings* own = own_settings(scope, target);
         if (own == nullptr) return std::nullopt;
+        // With KIP-848, the group coordinator decides these
+        // (ConsumerConfig.checkUnsupportedConfigs).
+        constexpr std::string_view classic_only[] = {"session.timeout.ms", "heartbeat.interval.ms",
+                                                     "partition.assignment.strategy"};
+        if (scope == Scope::consumer && contains(classic_only, key) &&
+            in_force(role_of(scope), *own, "group.protocol") == "consumer")
+            return std::nullopt;
         return scope == Scope::producer ? producer_value(*own, key)
                                         : in_force(role_of(scope), *own, key);
     }
@@ -158,7 +165,9 @@ std::optional<std::string> ScenarioSettings::get(Scope scope, std::string_view t
         return in_force(role_of(scope), scenario::settings_deciding(scenario_.cluster, key), key);
     if (scope == Scope::topic || scope == Scope::layout) {
         const scenario::Topic* topic = scenario_.topic(target);
-        if (topic == nullptr) return std::nullopt;
+        // The fault that creates a topic has its layout.
+        if (topic == nullptr || (scope == Scope::layout && topic->later && !topic->automatic))
+            return std::nullopt;
         if (key == "replication.factor") return std::to_string(topic->replication_factor);
         // Brokers can also give the retention in hours or minutes.
         if (key == "retention.ms" && !topic->config.contains(key) &&
@@ -174,6 +183,16 @@ std::optional<std::string> ScenarioSettings::get(Scope scope, std::string_view t
     }
     const scenario::Node* node = node_at(path_of(scope, target, key));
     return node == nullptr ? std::string() : flow_text(*node);
+}
+
+bool ScenarioSettings::is_written(Scope scope, std::string_view target,
+                                  std::string_view key) const {
+    return node_at(path_of(scope, target, key)) != nullptr;
+}
+
+bool ScenarioSettings::names(std::string_view part, std::string_view word) const {
+    const scenario::Node* node = document_.find(part);
+    return node != nullptr && flow_text(*node).contains(word);
 }
 
 Setting ScenarioSettings::change(Scope scope, std::string_view target, std::string_view key,

@@ -51,6 +51,9 @@ public:
     /// Empty if it is not set and has no default. Nothing if the target has no such scope.
     std::optional<std::string> get(Scope scope, std::string_view target,
                                    std::string_view key) const;
+    bool is_written(Scope scope, std::string_view target, std::string_view key) const;
+    /// Whether `word` occurs below a top-level key, such as `faults`.
+    bool names(std::string_view part, std::string_view word) const;
     Setting change(Scope scope, std::string_view target, std::string_view key,
                    std::string_view value) const;
     /// The keys or positions below an application's `key`, as parts of a path.

@@ -1,0 +1,79 @@
+// `explain` loses no fix: every change that it can propose gives a valid scenario.
+
+#include "sim/experiment/generate/ordinary_scenario.h"
+#include "sim/experiment/remedy/fixes.h"
+#include "sim/scenario/load.h"
+#include "sim/scenario/writer.h"
+#include "tests/explanations/explain_command.h"
+#include "tests/support/pipeline_scenario.h"
+
+#include <fmt/ranges.h>
+
+#include <ranges>
+
+namespace brokerscope::test {
+namespace {
+
+using testing::HasSubstr;
+
+sim::cause::Leads every_lead() {
+    sim::cause::Leads leads{.symptoms = sim::cause::symptom::any, .clues = {"two-groups"}};
+    for (const sim::cause::Remedy& row : sim::cause::remedies())
+        for (const auto clue : std::views::split(row.clues, '|'))
+            leads.clues.emplace(clue.begin(), clue.end());
+    return leads;
+}
+
+void expect_valid_changes(const sim::scenario::Scenario& scenario) {
+    const std::string text = sim::scenario::to_yaml(scenario);
+    const sim::cause::ScenarioSettings settings(scenario);
+    for (const sim::cause::Changes& candidate : changes_for(settings, every_lead()))
+        for (const sim::cause::Change& change : candidate) {
+            const sim::cause::Options options = sim::cause::options_of({change});
+            const auto changed = sim::scenario::load(text, scenario.id, {.sets = options});
+            EXPECT_TRUE(changed) << fmt::format("{} | {} | {}",
+                                                change.remedy != nullptr ? change.remedy->id : "",
+                                                changed.error().lines().front(), options);
+        }
+}
+
+TEST(Remedies, each_change_gives_a_valid_scenario) {
+    for (const char* folder : {"scenarios", "tests/inputs/files/explain"})
+        for (const auto& file : std::filesystem::recursive_directory_iterator(source_path(folder)))
+            if (file.path().extension() == ".yaml")
+                if (const auto scenario = sim::scenario::load_file(file.path()))
+                    expect_valid_changes(*scenario);
+    for (const std::uint64_t seed : property_seeds(20))
+        for (const std::string& text :
+             {PipelineScenario(seed, true).text(), sim::ordinary_scenario(seed)})
+            expect_valid_changes(sim::scenario::load(text, "random").value());
+}
+
+std::string fix_for(const std::string& arguments) {
+    return explained_as_json(arguments).value("fix", "");
+}
+
+TEST(Remedies, reach_into_short_forms_and_apply_client_by_client) {
+    EXPECT_EQ(fix_for("eight-threads.yaml"), "set process.threads.by=key on billing.");
+    EXPECT_THAT(fix_for("crash-behind-a-processor.yaml"),
+                HasSubstr("inbox: insert-first} on billing."));
+}
+
+TEST(Remedies, include_what_the_application_did_wrong) {
+    EXPECT_THAT(fix_for("queue-survives-rebalance.yaml"), HasSubstr("process.hands.over=false"));
+    EXPECT_THAT(fix_for("commit-without-epoch.yaml"), HasSubstr("process.commit.epoch=true"));
+    EXPECT_THAT(fix_for("no-key-no-order.yaml"), HasSubstr("send.0.key="));
+}
+
+TEST(Remedies, a_missed_count_gets_an_example_and_keeps_the_repeats_that_it_expects) {
+    const auto told = explained_as_json("expired-before-restart.yaml");
+    EXPECT_THAT(told.value("cause", ""), HasSubstr("Retention deleted"));
+    EXPECT_EQ(told["fix"], "set retention.ms=604800000 on topic prices.");
+}
+
+TEST(Remedies, a_missing_kafka_fix_is_an_upgrade) {
+    EXPECT_THAT(fix_for("repl-join-isr-early"), HasSubstr("upgrade to Kafka 2.0.1 (KAFKA-7128)"));
+}
+
+}  // namespace
+}  // namespace brokerscope::test
