@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <ranges>
+#include <span>
 
 namespace brokerscope::sim::scenario {
 
@@ -55,7 +56,7 @@ std::optional<std::string> mistaken_tool_output(std::string_view path, std::stri
     for (const auto part : std::views::split(text.substr(0, bytes_examined), '\n')) {
         const std::string_view line(part.begin(), part.end());
         if (line.starts_with('#')) continue;
-        const auto* tool = std::ranges::find_if(tool_outputs, [&](const ToolOutput& one) {
+        const auto tool = std::ranges::find_if(std::span(tool_outputs), [&](const ToolOutput& one) {
             return line.contains(one.first) && line.contains(one.second);
         });
         if (is_log_line(line))
@@ -63,7 +64,7 @@ std::optional<std::string> mistaken_tool_output(std::string_view path, std::stri
                      .advice =
                          "`brokerscope audit` reads the settings that a client logs when it "
                          "starts, but this file has none"};
-        else if (tool != tool_outputs.end())
+        else if (tool != std::span(tool_outputs).end())
             found = *tool;
         if (found) break;
     }

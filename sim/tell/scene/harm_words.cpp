@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace brokerscope::sim::scene {
@@ -64,11 +65,12 @@ std::string for_count(Bilingual words, std::int64_t count, std::string_view lang
 }  // namespace
 
 std::string harm_name(const Harm& harm, std::string_view language) {
-    if (const auto* row = std::ranges::find(kind_words, harm.kind, &KindWords::kind);
-        row != kind_words.end())
+    if (const auto row = std::ranges::find(std::span(kind_words), harm.kind, &KindWords::kind);
+        row != std::span(kind_words).end())
         return for_count(row->words, 1, language);
-    const auto* row = std::ranges::find(check_words, harm.check, &CheckWords::check);
-    ASSERT(harm.kind == Harm::Kind::finding && row != check_words.end(), "a harm without words");
+    const auto row = std::ranges::find(std::span(check_words), harm.check, &CheckWords::check);
+    ASSERT(harm.kind == Harm::Kind::finding && row != std::span(check_words).end(),
+           "a harm without words");
     return for_count(row->words, 1, language);
 }
 
