@@ -168,6 +168,10 @@ void Roles::add(std::vector<trace::Name>& to, const NodeRef& ref,
         case Kind::rack:
             for (std::size_t i = 0; i < brokers_.size(); ++i)
                 if (scenario_.cluster.brokers[i].rack == ref.name) put(brokers_[i]);
+            for (std::size_t i = 0; i < controllers_.size(); ++i)
+                if (scenario_.cluster.controllers[i].rack == ref.name) put(controllers_[i]);
+            for (const scenario::Client& client : scenario_.clients)
+                if (client.rack == ref.name) put(names_.intern(client.id));
             return;
     }
     UNREACHABLE("a kind that is none");

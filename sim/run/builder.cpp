@@ -127,7 +127,9 @@ ListedApis listed_apis(const scenario::Scenario& scenario) {
     if (cluster.fixes.has(core::BehaviorLevel::release_0_2)) {
         listed.transactions = is_served || scenario::has_transactions(scenario);
         listed.tools =
-            is_served || std::ranges::any_of(scenario.faults, reassigns, &scenario::Fault::action);
+            is_served ||  // and for a search, which adds its reassignments during the run
+            std::ranges::any_of(scenario.faults, reassigns, &scenario::Fault::action) ||
+            std::ranges::count(scenario.fault_models, scenario::FaultModel::operations) > 0;
     }
     listed.security = is_served && has_security(cluster);
     listed.share_groups =

@@ -210,6 +210,13 @@ void Run::add_triggered(const scenario::Fault& fault, const trace::Event& event)
     injector_->add_triggered(fault, event);
 }
 
+void Run::add_timed(const scenario::Fault& fault) {
+    ASSERT(options_.edits.empty() && live_edits_.empty() && acts_.empty());
+    ASSERT(std::get<scenario::AtInstant>(fault.trigger).at > now());
+    scenario_.faults.push_back(fault);
+    injector_->act(fault);
+}
+
 void Run::on_event(const trace::Event& event) {
     // Every cluster has elections and recoveries while it starts. `reaches` is about later ones.
     if (const auto* start = std::get_if<trace::RunPhase>(&event.payload);

@@ -97,6 +97,9 @@ public:
     /// See `Injector::add_triggered`. Pre: no edits, and `fault` changes no topic, setting or
     /// number of clients.
     void add_triggered(const scenario::Fault& fault, const trace::Event& event);
+    /// Acts as if `fault` had been the scenario's last from the start. The same preconditions hold,
+    /// and its `at` is later than now.
+    void add_timed(const scenario::Fault& fault);
     /// Goes behind all that this instant holds: there the stamp alone says where an edit or an
     /// input stands.
     scenario::AtInstant next_stamp();

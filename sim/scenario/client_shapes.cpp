@@ -291,6 +291,7 @@ constexpr Key client_keys[] = {
     {"instances", &instances_shape, "1",
      "number of instances; several are named NAME-1, NAME-2 and so on"},
     {"start", &duration_shape, "0s", "when the client's process starts"},
+    {"rack", &id_shape, {}, "the rack or site with which the client fails"},
     {"restart.after",
      &duration_shape,
      {},

@@ -12,8 +12,8 @@
 namespace brokerscope::sim::scenario {
 
 /// In the order of the enumerators.
-inline constexpr std::array<std::string_view, 5> fault_model_names{"one-broker", "one-rack",
-                                                                   "network", "clients", "power"};
+inline constexpr std::array<std::string_view, 7> fault_model_names{
+    "one-broker", "one-rack", "network", "clients", "power", "operations", "errors"};
 
 std::string_view to_string(FaultModel model);
 /// `one-broker,network`.

@@ -46,9 +46,24 @@ std::vector<std::string_view> DeclaredNames::node_names() const {
     return names;
 }
 
+namespace {
+
+std::vector<std::string_view> racks_in(const Scenario& scenario) {
+    std::vector<std::string_view> racks;
+    const auto add = [&](const auto& nodes) {
+        for (const auto& node : nodes)
+            if (!node.rack.empty()) racks.push_back(node.rack);
+    };
+    add(scenario.cluster.brokers);
+    add(scenario.cluster.controllers);
+    add(scenario.clients);
+    return racks;
+}
+
+}  // namespace
+
 bool DeclaredNames::is_rack(std::string_view name) const {
-    return std::ranges::any_of(scenario_.cluster.brokers,
-                               [&](const Broker& broker) { return broker.rack == name; });
+    return std::ranges::count(racks_in(scenario_), name) > 0;
 }
 
 bool DeclaredNames::check_topic(std::string_view topic, Place place) const {
@@ -147,10 +162,7 @@ bool DeclaredNames::check_node(const NodeRef& node, Place place) const {
         }
         case Kind::rack: {
             if (is_rack(node.name)) return true;
-            std::vector<std::string_view> racks;
-            for (const Broker& broker : scenario_.cluster.brokers)
-                if (!broker.rack.empty()) racks.push_back(broker.rack);
-            return dangling("rack", node.name, racks, place);
+            return dangling("rack", node.name, racks_in(scenario_), place);
         }
         case Kind::leader: return check_partition(node.partition, place);
         case Kind::follower: {

@@ -331,6 +331,7 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
         Client client;
         client.family = *entry.name;
         client.start = body["start"].duration();
+        client.rack = body["rack"].string();
         if (body["restart.after"].in_file())
             client.restart_after = body["restart.after"].duration();
         const bool follows_version =

@@ -42,11 +42,15 @@ std::vector<Controller> read_controllers(const ShapedValue& view, const Cluster&
                                          Diagnostics& diagnostics) {
     const ShapedValue written = view["controllers"];
     const ShapedValue number = written.is_map() ? written["combined"] : written;
-    const auto count = static_cast<std::int32_t>(
-        std::clamp<std::int64_t>(parse_integer(number.text()).value_or(1), 1, 5));
+    const std::vector<ShapedValue> listed =
+        written.is_list() ? written.items() : std::vector<ShapedValue>();
+    const auto count = static_cast<std::int32_t>(std::clamp<std::int64_t>(
+        listed.empty() ? parse_integer(number.text()).value_or(1) : std::ssize(listed), 1, 5));
     std::vector<Controller> controllers;
     for (std::int32_t i = 1; i <= count; ++i)
         controllers.push_back({fmt::format("controller-{}", i), core::BrokerId{3'000 + i}});
+    for (std::size_t i = 0; i < std::min(listed.size(), controllers.size()); ++i)
+        controllers[i].rack = listed[i]["rack"].string();
     if (count == 1 && !written.is_map()) return controllers;
 
     if (count > 1) {

@@ -46,6 +46,7 @@ struct Controller {
     core::BrokerId node_id{3001};  ///< 3000 + the 1 of controller-1
     /// In combined mode, the broker in whose process it runs; empty: it runs on its own.
     std::string broker = {};
+    std::string rack = {};  ///< may be empty
     friend bool operator==(const Controller&, const Controller&) = default;
 };
 
@@ -226,6 +227,7 @@ struct Client {
     std::optional<ConsumerSpec> consumer;
     /// A supervisor restarts the application this long after it stops with an error; none: never.
     std::optional<core::Duration> restart_after = {};
+    std::string rack = {};  ///< may be empty
     bool is_real() const { return profile == outside || profile == joined; }
     core::Fixes fixes_in(const Cluster& cluster) const {
         if (profile == "sarama")
@@ -304,7 +306,15 @@ struct Remarks {
 };
 
 /// A named class of failures that a search may add to a scenario (docs/guides/search.md).
-enum class FaultModel : std::uint8_t { one_broker, one_rack, network, clients, power };
+enum class FaultModel : std::uint8_t {
+    one_broker,
+    one_rack,
+    network,
+    clients,
+    power,
+    operations,
+    errors
+};
 
 struct Scenario;
 

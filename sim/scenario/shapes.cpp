@@ -95,10 +95,15 @@ const Shape voters_shape{
 constexpr Key controllers_keys[] = {
     {"combined", &voters_shape, {}, "how many of the first brokers are also controllers", true},
 };
-const Shape controllers_shape{.what = "a number of controllers",
+constexpr Key controller_keys[] = {{"rack", &id_shape, {}, "the controller's rack"}};
+const Shape controller_shape{.what = "a controller", .keys = controller_keys};
+const Shape controllers_shape{.what = "a number of controllers, or a list of them",
                               .scalar = Form::integer,
                               .least = 1,
                               .most = 5,
+                              .item = &controller_shape,
+                              .items_least = 1,
+                              .items_most = 5,
                               .keys = controllers_keys};
 
 const Shape release_shape{.what = "a version of Kafka", .scalar = Form::release};
@@ -189,7 +194,8 @@ const Shape features_shape{.what = "feature levels", .keys = feature_keys};
 constexpr Key cluster_keys[] = {
     {"brokers", &brokers_shape, "3",
      "the number of brokers, or a list of brokers with names, racks and disks"},
-    {"controllers", &controllers_shape, "1", "number of KRaft controllers"},
+    {"controllers", &controllers_shape, "1",
+     "the number of KRaft controllers, or a list with their racks"},
     {"config",
      &broker_settings_shape,
      {},

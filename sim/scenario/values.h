@@ -63,7 +63,7 @@ struct NodeRef {
         brokers,      ///< all brokers
         controllers,  ///< all controllers
         clients,      ///< all clients
-        rack,         ///< `rack(a)`: the brokers of a rack
+        rack,         ///< `rack(a)`: the nodes of a rack
         coordinator,  ///< `coordinator(group billing)`: the broker that coordinates a group
         owner,        ///< `owner(orders/0, billing)`: the group's member that has a partition
         transaction_coordinator,  ///< `coordinator(transaction shop-tx)`

@@ -193,6 +193,15 @@ private:
         if (!is_combined) overrides("controller.config", of_controllers);
     }
 
+    std::string separate_controllers() const {
+        std::vector<std::string> items;
+        for (const Controller& one : scenario_.cluster.controllers)
+            items.push_back(one.rack.empty() ? "{}"
+                                             : fmt::format("{{rack: {}}}", yaml_scalar(one.rack)));
+        return std::ranges::count(items, "{}") == std::ssize(items) ? fmt::to_string(items.size())
+                                                                    : flow_list(items);
+    }
+
     void cluster() {
         const Cluster& cluster = scenario_.cluster;
         line(0, "cluster", "");
@@ -201,7 +210,7 @@ private:
             cluster.controllers, [](const Controller& one) { return !one.broker.empty(); });
         line(2, "controllers",
              is_combined ? fmt::format("{{combined: {}}}", cluster.controllers.size())
-                         : fmt::to_string(cluster.controllers.size()));
+                         : separate_controllers());
         server_settings(is_combined);
         if (const core::Release release = cluster.fixes.release(); release != core::default_release)
             line(2, "version", fmt::format("\"{}\"", core::to_string(release)));
@@ -273,6 +282,7 @@ private:
         line(4, "profile", client.profile);
         line(4, "instances", fmt::to_string(instances));
         line(4, "start", span(client.start));
+        if (!client.rack.empty()) line(4, "rack", yaml_scalar(client.rack));
         if (client.restart_after) line(4, "restart.after", span(*client.restart_after));
         if (client.quota != Quota{}) line(4, "quota", write_quota(client.quota));
         if (client.producer)

@@ -23,6 +23,12 @@ TEST(ReportedVerdicts, a_loss_is_counted_after_the_log_start_offset_has_moved) {
     EXPECT_FALSE(run.json.contains("unreadable_partitions"));
 }
 
+TEST(ReportedVerdicts, what_a_former_leader_writes_can_tear_a_transaction) {
+    const JudgedRun run = reported("written-after-an-unclean-election");
+    EXPECT_EQ(run.check("torn-txn")["found"], 1);
+    EXPECT_EQ(run.exit, 0);
+}
+
 TEST(ReportedVerdicts, a_duplicate_at_the_same_offset_of_two_partitions_fails) {
     const JudgedRun run = reported("miscount-copies-in-two-partitions");
     EXPECT_EQ(run.check("dup-log")["found"], 1);

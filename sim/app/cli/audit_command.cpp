@@ -225,7 +225,8 @@ void add_audit(CLI::App& app, const Common& common, int& exit) {
     command->add_option("PATH", flags->paths,
                         "Configuration files, folders to scan, or - for standard input");
     command->add_option("--faults", flags->faults,
-                        "Fault models, with commas: one-broker, one-rack, network, clients, power");
+                        "Fault models, with commas: one-broker, one-rack, network, clients, power, "
+                        "operations, errors");
     add_list_option("--require", flags->options.required,
                     "Exit with 1 unless these guarantees hold")
         ->check(CLI::IsMember(std::vector<std::string>(audit::guarantee_names.begin(),

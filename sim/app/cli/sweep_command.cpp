@@ -6,6 +6,7 @@
 #include "sim/app/cli/output_files.h"
 #include "sim/app/cli/sweep_scenarios.h"
 #include "sim/experiment/generate/ordinary_scenario.h"
+#include "sim/experiment/sweep/search_coverage.h"
 #include "sim/experiment/sweep/sweep.h"
 #include "sim/platform/crew.h"
 #include "sim/scenario/input/input_file.h"
@@ -34,6 +35,7 @@ struct SweepFlags {
     std::string shard;
     std::string out;
     std::string junit;
+    std::string html;
 };
 
 int refuse(std::string_view why) {
@@ -86,12 +88,16 @@ std::optional<SweptScenarios> scenarios_of(const Common& common, const SweepFlag
                 : "brokerscope run " + core::shell_word(options.save) + "/" + file)}};
 }
 
-/// A fault search gets all its aimed seeds, and at least a hundred random ones.
 SeedRange default_seeds(const std::vector<SweptScenario>& scenarios) {
-    std::uint64_t aimed = 0;
+    std::uint64_t last = 0;
     for (const SweptScenario& scenario : scenarios)
-        aimed = std::max(aimed, scenario.search.aimed_seeds);
-    return {1, (aimed + 199) / 100 * 100};
+        last = std::max(last, scenario.search.models.empty() ? 100 : scenario.search.default_seeds);
+    return {1, last};
+}
+
+bool write_page(const Common& common, const Tally& tally, const std::string& path) {
+    return path.empty() || keeps_existing_file(path) ||
+           write_output_file(path, to_html(tally, common.language));
 }
 
 /// Keeps `tally` in the file now and then, tells how far it is, saves scenarios that failed.
@@ -241,14 +247,17 @@ int sweep(const Common& common, const SweepFlags& options) {
     if (!scenarios) return was_interrupted() ? exit_interrupted : exit_bad_input;
     if (!options.save.empty() && !options.random && scenarios->searches.empty())
         return refuse("--save requires --random or --faults");
+    if (!options.html.empty() && scenarios->searches.empty())
+        return refuse("--html requires --faults");
+    if (options.selection.exhaustive && !common.quiet) print_estimates(common, *scenarios);
     const SeedRange seeds = chosen.value_or(default_seeds(scenarios->list));
     if (options.shard.empty()) shard = shard_from_launcher(seeds);
-    std::string out = options.out, junit = options.junit;
+    std::string out = options.out, junit = options.junit, html = options.html;
     const bool is_launched = shard && options.shard.empty();
     if (is_launched) {
         // The launcher gave every process the same words: each needs files of its own.
         const std::string mine = fmt::format(".{}-of-{}", shard->number, shard->of);
-        for (std::string* path : {&out, &junit})
+        for (std::string* path : {&out, &junit, &html})
             if (!path->empty() && is_ordinary_file(*path)) *path += mine;
     }
     auto tally = earlier(out, scenarios->list);
@@ -261,6 +270,7 @@ int sweep(const Common& common, const SweepFlags& options) {
     bool could_write =
         run_shard(common, options, out, *scenarios, seeds, shard.value_or(Shard{}), *tally);
     could_write = tell_tally(common, *tally, junit) && could_write;
+    could_write = write_page(common, *tally, html) && could_write;
     // mpirun ends all processes as soon as one ends with another code than 0. What the others have
     // to do yet would never be done: the verdict is that of `merge`.
     const int found =
@@ -269,7 +279,7 @@ int sweep(const Common& common, const SweepFlags& options) {
 }
 
 int merge(const Common& common, const std::vector<std::string>& files, const std::string& out,
-          const std::string& junit) {
+          const std::string& junit, const std::string& html) {
     Tally sum{.needs_all_shards = true};
     for (const std::string& file : files) {
         auto tally = tally_in(file, read_input_file(file));
@@ -291,8 +301,9 @@ int merge(const Common& common, const std::vector<std::string>& files, const std
         for (const std::string& missing : describe_missing_shards(scenario))
             report_problem(fmt::format("{}: {}", scenario.name, missing));
     if (!out.empty() && !write_output_file(out, to_json(sum))) return exit_not_as_expected;
-    return tell_tally(common, sum, junit) ? exit_code(sum)
-                                          : std::max(exit_code(sum), int{exit_not_as_expected});
+    return tell_tally(common, sum, junit) && write_page(common, sum, html)
+               ? exit_code(sum)
+               : std::max(exit_code(sum), int{exit_not_as_expected});
 }
 
 }  // namespace
@@ -317,8 +328,12 @@ void add_sweep(CLI::App& app, const Common& common, int& exit) {
     command->add_flag("--random", options->random, "Generate a random scenario from each seed");
     command
         ->add_option("--faults", options->selection.faults,
-                     "Add faults to each run: one-broker, one-rack, network, clients or power; "
-                     "several with commas")
+                     "Add faults to each run: one-broker, one-rack, network, clients, power, "
+                     "operations or errors; several with commas")
+        ->excludes("--random");
+    command
+        ->add_flag("--exhaustive", options->selection.exhaustive,
+                   "Try every single fault of the models at every protocol step")
         ->excludes("--random");
     command->add_option("--print", options->print,
                         "Print this seed's random scenario, or its added faults, and exit");
@@ -332,21 +347,25 @@ void add_sweep(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--out", options->out,
                         "Save the result to this file, and resume from it if it exists");
     command->add_option("--junit", options->junit, "Write a JUnit XML report to this file");
+    command->add_option("--html", options->html,
+                        "With --faults: write the coverage table to this page");
     command->callback([&common, &exit, options] { exit = sweep(common, *options); });
 }
 
 void add_merge(CLI::App& app, const Common& common, int& exit) {
     struct Words {
         std::vector<std::string> files;
-        std::string out, junit;
+        std::string out, junit, html;
     };
     CLI::App* command = app.add_subcommand("merge", "Combine the results of several sweeps");
     auto words = std::make_shared<Words>();
     command->add_option("FILE", words->files, "Result files from sweep --out")->required();
     command->add_option("--out", words->out, "Save the combined result to this file");
     command->add_option("--junit", words->junit, "Write a JUnit XML report to this file");
-    command->callback(
-        [&common, &exit, words] { exit = merge(common, words->files, words->out, words->junit); });
+    command->add_option("--html", words->html, "Write the coverage of fault searches to this page");
+    command->callback([&common, &exit, words] {
+        exit = merge(common, words->files, words->out, words->junit, words->html);
+    });
 }
 
 }  // namespace brokerscope::sim::cli

@@ -4,15 +4,19 @@
 #include "core/base/shell_word.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/experiment/fault_search/fault_sweep.h"
+#include "sim/platform/crew.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/input/input_file.h"
+#include "sim/scenario/speech.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
+#include <cmath>
 #include <filesystem>
 #include <set>
 
@@ -100,6 +104,12 @@ private:
                 words += " --set " + core::shell_word(scenario::set_to_show(set));
             if (!seen_.insert(words).second) continue;
             if (models_) loaded->fault_models = *models_;
+            if (loaded->fault_models.empty() && selection_.exhaustive) {
+                report_problem(fmt::format(
+                    "{}: --exhaustive needs fault models; add --faults one-broker,network,clients",
+                    words));
+                return false;
+            }
             if (loaded->fault_models.empty())
                 selected_.list.push_back(
                     swept(std::move(*loaded), words,
@@ -112,12 +122,16 @@ private:
 
     bool add_search(const scenario::Scenario& scenario, const std::string& words) {
         const std::string name =
-            fmt::format("{} --faults {}", words, to_string(scenario.fault_models));
+            fmt::format("{} --faults {}{}", words, to_string(scenario.fault_models),
+                        selection_.exhaustive ? " --exhaustive" : "");
         Progress progress(common_, "sweep " + words);
-        auto space = SearchSpace::survey(scenario, scenario.fault_models, workers_, [&] {
-            progress.show(0, "listing protocol steps");
-            return !was_interrupted();
-        });
+        auto space = SearchSpace::survey(
+            scenario, scenario.fault_models, workers_,
+            [&] {
+                progress.show(0, "listing protocol steps");
+                return !was_interrupted();
+            },
+            selection_.exhaustive ? SearchPhases::exhaustive : SearchPhases::all);
         if (!space) {
             if (!was_interrupted()) report_problem(fmt::format("{}: {}", name, space.error()));
             return false;
@@ -180,6 +194,30 @@ std::string failure_file_stem(const scenario::Scenario& scenario, std::string_vi
 std::optional<SweptScenarios> select_scenarios(const Common& common,
                                                const SweepSelection& selection, int workers) {
     return ScenarioSelector(common, selection, workers).select();
+}
+
+void print_estimates(const Common& common, const SweptScenarios& scenarios) {
+    for (const SweptScenario& scenario : scenarios.list) {
+        const std::uint64_t faults = scenario.search.single_faults;
+        const std::uint64_t samples = std::min<std::uint64_t>(faults, 12);
+        if (samples == 0) continue;
+        const auto start = std::chrono::steady_clock::now();
+        do_apart(
+            samples, 1,
+            [&](std::uint64_t piece) {
+                return judge_run(scenario, 1 + ((2 * piece + 1) * faults / (2 * samples))).what;
+            },
+            [](const PieceDone*) { return !was_interrupted(); });
+        const std::chrono::duration<double> time = std::chrono::steady_clock::now() - start;
+        const double seconds =
+            std::ceil(time.count() * static_cast<double>(faults) / static_cast<double>(samples));
+        const Speech say(common.language);
+        report_problem(say.fill("{0} single faults at {1} steps will take about {2} of CPU time",
+                                "{1} 个步骤上的 {0} 个单一故障约需 {2} 的 CPU 时间", faults,
+                                scenario.search.protocol_steps,
+                                seconds < 120 ? fmt::format("{:.0f} s", seconds)
+                                              : fmt::format("{:.0f} min", seconds / 60)));
+    }
 }
 
 int print_searched_scenario(const SearchSpace& space, std::uint64_t seed) {

@@ -24,6 +24,7 @@ struct SweepSelection {
     std::vector<std::string> sets;
     bool all_variants = false;
     std::optional<std::string> faults;  ///< as typed; without it, each scenario's `fault.models`
+    bool exhaustive = false;
 };
 
 struct SweptScenarios {
@@ -36,6 +37,9 @@ struct SweptScenarios {
 /// which it prints, or an interruption.
 std::optional<SweptScenarios> select_scenarios(const Common& common,
                                                const SweepSelection& selection, int workers);
+
+/// Times a few runs of each exhaustive search, and says what all of them will cost.
+void print_estimates(const Common& common, const SweptScenarios& scenarios);
 
 /// Prints the scenario of one seed, with its added faults. Returns the exit code.
 int print_searched_scenario(const SearchSpace& space, std::uint64_t seed);

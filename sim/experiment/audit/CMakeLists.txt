@@ -4,4 +4,5 @@ brokerscope_library(sim/experiment/audit
             searches.cpp setup.cpp summary.cpp wording.cpp
     DEPENDS sim/scenario/config_files sim/experiment/fault_search sim/session sim/run sim/experiment/explain
             sim/tell/export sim/tell/report sim/judge/verdict sim/scenario core/base sim/scenario/units
+            sim/judge/guarantee
     LIBRARIES fmt::fmt)

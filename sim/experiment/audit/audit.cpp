@@ -1,6 +1,7 @@
 #include "sim/experiment/audit/audit.h"
 
 #include "sim/experiment/audit/findings.h"
+#include "sim/experiment/audit/remedies.h"
 
 namespace brokerscope::sim::audit {
 namespace {
@@ -32,7 +33,8 @@ public:
         faultless_ = searches_.run(intake_.setup);
         search_all_models();
         answer_all();
-        for (const FaultModel model : audit_.models) search_longer_for_gate(model);
+        for (const FaultModel model : audit_.models) search_longer_for_gate({model});
+        search_combined();
         list_defects();
         add_details();
         add_what_needs_no_search();
@@ -65,7 +67,8 @@ private:
         };
         const Finding* worst = nullptr;
         for (const Finding& other : audit_.findings)
-            if (other.model == model && needs_answer("exactly-once", other.question, false) &&
+            if (other.models() == Models{model} &&
+                needs_answer("exactly-once", other.question, false) &&
                 (worst == nullptr || rank(other) < rank(*worst)))
                 worst = &other;
         ASSERT(worst != nullptr);
@@ -102,31 +105,71 @@ private:
     void search_all_models() {
         for (std::size_t i = 0; i < audit_.models.size(); ++i) {
             const FaultModel model = audit_.models[i];
-            Evidence& evidence = evidence_[model];
+            Evidence& evidence = evidence_[{model}];
             begin_step(0, searched, i, audit_.models.size());
             if (model == FaultModel::one_rack && !intake_.setup.has_racks())
                 evidence.error =
                     say_("no file gives the brokers' racks", "没有文件给出 broker 的机架");
             else
-                evidence = searches_.search(intake_.setup, model);
+                evidence = searches_.search(intake_.setup, {model}, enough_under(model));
         }
+    }
+
+    /// A summary only mentions that a power loss can lose records, as it can in every cluster.
+    SymptomSet enough_under(FaultModel model) const {
+        const bool is_normal = model == FaultModel::power && options_.models.empty();
+        return is_normal && !options_.explains_all ? symptoms_of(Question::loss) : SymptomSet{};
+    }
+
+    bool decides_the_verdict(Question question, FaultModel model) const {
+        return weight_of({.question = question, .model = model}, options_, is_transactional()) ==
+               Weight::error;
+    }
+
+    /// Some losses need faults of two models, such as a cut link and then a power loss.
+    void search_combined() {
+        Models models = audit_.models;
+        std::erase_if(models, [&](FaultModel model) {
+            return model == FaultModel::power && options_.models.empty();
+        });
+        const auto prevents_a_pass = [&](const Finding& one) {
+            return one.possible != false && !one.is_only_gaps &&
+                   decides_the_verdict(one.question, one.model);
+        };
+        if (models.size() < 2 || std::ranges::any_of(audit_.findings, prevents_a_pass)) return;
+        audit_.combined = models;
+        searches_.begin_step(searched, searched);
+        searches_.set_budget(options_.runs);
+        evidence_[models] = searches_.search(intake_.setup, models);
+        answer_all();
+        search_longer_for_gate(models);
     }
 
     void answer_all() {
         audit_.findings.clear();
-        for (std::size_t question = 0; question < question_names.size(); ++question)
+        for (std::size_t i = 0; i < question_names.size(); ++i) {
+            const auto question = static_cast<Question>(i);
+            if (question == Question::exactly_once && !is_transactional()) continue;
             for (const FaultModel model : audit_.models)
-                if (is_transactional() || static_cast<Question>(question) != Question::exactly_once)
-                    audit_.findings.push_back(answer(static_cast<Question>(question), model));
+                audit_.findings.push_back(answer({.question = question, .model = model}));
+            if (audit_.combined.empty()) continue;
+            // Its remedies include those of the other models.
+            const FaultModel widest = std::ranges::max(audit_.combined, {}, [&](FaultModel model) {
+                return remedies_for(intake_.setup, question, model, say_).size();
+            });
+            if (decides_the_verdict(question, widest))
+                audit_.findings.push_back(
+                    answer({.question = question, .model = widest, .combined = audit_.combined}));
+        }
     }
 
     /// A guarantee must not pass on a short search while the settings do not provide it.
-    void search_longer_for_gate(FaultModel model) {
+    void search_longer_for_gate(const Models& models) {
         SymptomSet doubtful;
         for (const std::string& guarantee : options_.required) {
             if (!judge(guarantee).holds.value_or(false)) continue;
             for (const Finding& finding : audit_.findings)
-                if (finding.model == model &&
+                if (finding.models() == models &&
                     needs_answer(guarantee, finding.question, is_transactional()) &&
                     !finding.reason.empty())
                     std::ranges::copy(symptoms_of(finding.question), std::back_inserter(doubtful));
@@ -134,7 +177,7 @@ private:
         if (doubtful.empty()) return;
         searches_.begin_step(searched, searched);
         searches_.set_budget(gate_factor * options_.runs);
-        evidence_[model] = searches_.search(intake_.setup, model, doubtful);
+        evidence_[models] = searches_.search(intake_.setup, models, doubtful);
         answer_all();
     }
 
@@ -154,11 +197,11 @@ private:
     }
 
     void list_defects() {
-        for (const auto& [model, evidence] : evidence_) {
+        for (const auto& [models, evidence] : evidence_) {
             if (evidence.defects.empty()) continue;
             const DefectiveRun& first = evidence.defects.front();
             audit_.defects.push_back(say_("{}, seed {}: {}", "{}，种子 {}：{}",
-                                          scenario::to_string(model), first.seed, first.what));
+                                          scenario::to_string(models), first.seed, first.what));
         }
     }
 
@@ -206,10 +249,11 @@ private:
         return {};
     }
 
-    Finding answer(Question question, FaultModel model) const {
-        const Evidence& evidence = evidence_.at(model);
+    Finding answer(Finding finding) const {
+        const Question question = finding.question;
+        const Evidence& evidence = evidence_.at(finding.models());
         const SymptomSet wanted = symptoms_of(question);
-        Finding finding{.question = question, .model = model, .runs = evidence.runs};
+        finding.runs = evidence.runs;
         if (const FailingRun* failing = failing_run(finding)) {
             finding.possible = true;
             finding.runs = failing->seed;
@@ -222,7 +266,7 @@ private:
         finding.is_only_gaps = !finding.reason.empty();
         if (finding.is_only_gaps) return finding;
         finding.possible = false;
-        finding.reason = missing_guarantee(*faultless_, wanted, say_);
+        finding.reason = missing_guarantee(intake_.setup, *faultless_, wanted, say_);
         if (question == Question::availability)
             finding.reason = say_("an outage can last longer than delivery.timeout.ms",
                                   "故障的时间可能超过 delivery.timeout.ms");
@@ -230,7 +274,7 @@ private:
     }
 
     const FailingRun* failing_run(const Finding& finding) const {
-        const Evidence& evidence = evidence_.at(finding.model);
+        const Evidence& evidence = evidence_.at(finding.models());
         for (const std::size_t symptom : symptoms_of(finding.question))
             if (const std::optional<FailingRun>& run = evidence.found[symptom]) return &*run;
         return nullptr;
@@ -247,7 +291,7 @@ private:
         for (std::size_t i = 0; i < possible.size() && options_.explains_all; ++i) {
             Finding& finding = *possible[i];
             const std::size_t symptom =
-                evidence_.at(finding.model).first_of(symptoms_of(finding.question)).value_or(0);
+                evidence_.at(finding.models()).first_of(symptoms_of(finding.question)).value_or(0);
             begin_step(searched, proved, i, possible.size());
             const auto [proof, is_new] = searches_.proofs.try_emplace(
                 scenario_text(intake_.setup, finding.name(), finding.check), finding);
@@ -258,9 +302,11 @@ private:
         }
         for (std::size_t i = 0; i < possible.size(); ++i) {
             begin_step(proved, 1, i, possible.size());
-            searches_.set_budget(possible[i]->runs > options_.runs ? gate_factor * options_.runs
-                                                                   : options_.runs);
-            add_fix(*possible[i], intake_.setup, evidence_.at(possible[i]->model), searches_, say_);
+            Finding& finding = *possible[i];
+            const std::uint64_t usual =
+                finding.combined.empty() ? options_.runs : options_.runs / Searches::runs_per_storm;
+            searches_.set_budget(options_.runs * (finding.runs > usual ? gate_factor : 1));
+            add_fix(finding, intake_.setup, evidence_.at(finding.models()), searches_, say_);
         }
     }
 
@@ -296,14 +342,13 @@ private:
     Searches& searches_;
     Audit audit_;
     std::optional<Report> faultless_;
-    std::map<FaultModel, Evidence> evidence_;
+    std::map<Models, Evidence> evidence_;
 };
 
 }  // namespace
 
 std::string Finding::name() const {
-    return fmt::format("{}-{}", question_names[static_cast<std::size_t>(question)],
-                       scenario::to_string(model));
+    return fmt::format("{}-{}", question_names[static_cast<std::size_t>(question)], column());
 }
 
 bool needs_answer(std::string_view guarantee, Question question, bool is_transactional) {

@@ -79,7 +79,16 @@ struct Finding {
     std::string same_as = {};
     bool is_only_gaps =
         false;  ///< it would be judged, but for settings that are unknown or not modeled
+    /// Not empty if the runs were storms of several models. `model` is then one of them.
+    std::vector<scenario::FaultModel> combined = {};
 
+    std::vector<scenario::FaultModel> models() const {
+        return combined.empty() ? std::vector{model} : combined;
+    }
+    /// `one-broker` or `combined`.
+    std::string_view column() const {
+        return combined.empty() ? scenario::to_string(model) : "combined";
+    }
     /// `loss-one-broker`.
     std::string name() const;
 };
@@ -104,6 +113,9 @@ struct Audit {
     std::uint64_t runs = 0;
     bool is_complete = true;
     std::vector<std::string> warnings = {};  ///< about risks that the fault models do not try
+    /// If no model alone breaks a guarantee: those that were also searched together. The questions
+    /// about that guarantee then have one more finding.
+    std::vector<scenario::FaultModel> combined = {};
 };
 
 /// The table, the stories and the notes.

@@ -67,12 +67,15 @@ std::string html_table(const Audit& audit, const Wording& say, std::string_view 
     for (const scenario::FaultModel model : audit.models)
         html += fmt::format("<th scope=\"col\">{}<small>{}</small></th>",
                             scenario::to_string(model), say.model(model));
+    if (!audit.combined.empty())
+        html += fmt::format("<th scope=\"col\">combined<small>{}</small></th>",
+                            say("storms of many faults", "大量故障组成的风暴"));
     html += "</tr></thead>\n<tbody>\n";
-    for (const Finding& finding : audit.findings) {
-        if (finding.model == audit.models.front())
-            html += fmt::format("<tr><th scope=\"row\">{}</th>", say.question(finding.question));
-        html += html_cell(finding, say, id);
-        if (finding.model == audit.models.back()) html += "</tr>\n";
+    for (const std::vector<const Finding*>& row : table_rows(audit)) {
+        html += fmt::format("<tr><th scope=\"row\">{}</th>", say.question(row.front()->question));
+        for (const Finding* finding : row)
+            html += finding != nullptr ? html_cell(*finding, say, id) : "<td></td>";
+        html += "</tr>\n";
     }
     return html + "</tbody></table></div>\n<p><small>" +
            say("“No” means that none of these runs found it. That is evidence, not proof. "
@@ -84,7 +87,7 @@ std::string html_table(const Audit& audit, const Wording& say, std::string_view 
 std::string html_finding(const Finding& finding, const Wording& say, std::string_view id) {
     std::string html = fmt::format("<article id=\"{}{}\">\n<h2>{} <small>{}</small></h2>\n<dl>\n",
                                    id, finding.name(), say.question(finding.question),
-                                   scenario::to_string(finding.model));
+                                   scenario::to_string(finding.models()));
     const auto field = [&](const std::string& label, const std::string& content) {
         if (!content.empty()) html += fmt::format("<dt>{}</dt><dd>{}</dd>\n", label, content);
     };

@@ -34,7 +34,7 @@ Json json_of(const std::vector<FileChange>& fix) {
 Json json_of(const Finding& finding) {
     Json json;
     json["question"] = question_names[static_cast<std::size_t>(finding.question)];
-    json["faults"] = scenario::to_string(finding.model);
+    json["faults"] = scenario::to_string(finding.models());
     json["possible"] = or_null(finding.possible);
     json["runs"] = finding.runs;
     json["scenario"] = or_null(finding.scenario_path);

@@ -54,12 +54,13 @@ private:
         std::vector<std::string> row{""};
         for (const scenario::FaultModel model : audit_.models)
             row.emplace_back(scenario::to_string(model));
-        const std::size_t columns = row.size();
-        table.add(std::exchange(row, {}));
-        for (const Finding& finding : audit_.findings) {
-            if (row.empty()) row.push_back(say_.question(finding.question));
-            row.push_back(cell(finding));
-            if (row.size() == columns) table.add(std::exchange(row, {}));
+        if (!audit_.combined.empty()) row.emplace_back("combined");
+        table.add(row);
+        for (const std::vector<const Finding*>& findings : table_rows(audit_)) {
+            row = {say_.question(findings.front()->question)};
+            for (const Finding* finding : findings)
+                row.push_back(finding != nullptr ? cell(*finding) : "-");
+            table.add(row);
         }
         std::string text = table.text();
         const std::string yes = say_.answer({.possible = true});
@@ -70,6 +71,10 @@ private:
         text_ += "\n" + text + "\n";
         text_ += say_("  no (N): none of N runs found it. That is evidence, not proof.\n",
                       "  未发现 (N)：N 次运行都没有发现。这是证据，不是证明。\n");
+        if (!audit_.combined.empty())
+            text_ += say_("  combined: each run is a storm of many faults of {}.\n",
+                          "  combined：每次运行都是由 {} 的大量故障组成的风暴。\n",
+                          scenario::to_string(audit_.combined));
     }
 
     void field(const std::string& label, const std::string& text) {
@@ -84,7 +89,7 @@ private:
         text_ += "\n" +
                  styled(say_("[{}] {}: {} (found in run {})", "[{}] {}：{}（第 {} 次运行发现）",
                              number, say_.question(finding.question),
-                             scenario::to_string(finding.model), finding.runs),
+                             scenario::to_string(finding.models()), finding.runs),
                         "1") +
                  "\n";
         field(say_("Fault:", "故障："), finding.faults);

@@ -15,7 +15,8 @@ void add_fix(Finding& finding, const Setup& setup, const Evidence& evidence, Sea
              const Wording& say);
 
 /// Why the settings alone do not rule out these symptoms; empty if they do.
-std::string missing_guarantee(const Report& report, const SymptomSet& wanted, const Wording& say);
+std::string missing_guarantee(const Setup& setup, const Report& report, const SymptomSet& wanted,
+                              const Wording& say);
 
 bool needs_answer(std::string_view guarantee, Question question, bool is_transactional);
 

@@ -7,6 +7,8 @@
 #include "sim/experiment/audit/findings.h"
 #include "sim/experiment/audit/remedies.h"
 #include "sim/experiment/rerun/minimize.h"
+#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/replication_fixes.h"
 #include "sim/tell/report/report_text.h"
 
 namespace brokerscope::sim::audit {
@@ -20,8 +22,11 @@ struct FixResult {
 
 class FixSearch {
 public:
-    FixSearch(const Setup& setup, scenario::FaultModel model, SymptomSet wanted, Searches& searches)
-        : setup_(setup), model_(model), wanted_(std::move(wanted)), searches_(searches) {}
+    FixSearch(const Setup& setup, Models models, SymptomSet wanted, Searches& searches)
+        : setup_(setup),
+          models_(std::move(models)),
+          wanted_(std::move(wanted)),
+          searches_(searches) {}
 
     FixResult run(const std::vector<Remedy>& all, const Evidence& original) {
         if (all.empty()) return {FixResult::Kind::impossible};
@@ -43,11 +48,11 @@ public:
                 return !some.empty() && is_guaranteed(some, causes) && !fails_in_replay(some);
             });
             const Evidence& evidence =
-                searches_.search(with_remedies(setup_, kept), model_, wanted_);
+                searches_.search(with_remedies(setup_, kept), models_, wanted_);
             if (evidence.rules_out(wanted_)) return {FixResult::Kind::found, std::move(kept)};
             if (!learn_from(evidence) || kept.size() == all.size()) break;
         }
-        const Evidence& evidence = searches_.search(with_remedies(setup_, all), model_, wanted_);
+        const Evidence& evidence = searches_.search(with_remedies(setup_, all), models_, wanted_);
         if (evidence.rules_out(wanted_)) return {FixResult::Kind::found, all};
         return {evidence.first_of(wanted_) ? FixResult::Kind::impossible
                                            : FixResult::Kind::undecided};
@@ -68,12 +73,12 @@ private:
     /// A replay can be harmless by chance, so a fix also keeps what the guarantees need.
     bool is_guaranteed(const std::vector<Remedy>& remedies, const SymptomSet& causes) {
         const std::optional<Report>& report = searches_.run(with_remedies(setup_, remedies));
-        return report && missing_guarantee(*report, causes, {}).empty();
+        return report && missing_guarantee(setup_, *report, causes, {}).empty();
     }
 
     bool has_limit() const {
-        return model_ == scenario::FaultModel::one_broker ||
-               model_ == scenario::FaultModel::one_rack;
+        using enum scenario::FaultModel;
+        return std::ranges::count(models_, one_broker) + std::ranges::count(models_, one_rack) > 0;
     }
 
     bool learn_from(const Evidence& evidence) {
@@ -100,7 +105,7 @@ private:
     }
 
     const Setup& setup_;
-    scenario::FaultModel model_;
+    Models models_;
     SymptomSet wanted_;
     Searches& searches_;
     std::vector<const scenario::Scenario*> failing_;
@@ -139,7 +144,7 @@ void describe_fix(Finding& finding, const Setup& setup, const Evidence& original
                   const std::vector<Remedy>& remedies, const SymptomSet& wanted, Searches& searches,
                   const Wording& say) {
     const Setup changed = with_remedies(setup, remedies);
-    const Evidence& evidence = searches.search(changed, finding.model);
+    const Evidence& evidence = searches.search(changed, finding.models());
     finding.fix = spell(setup, remedies, say);
     finding.advice.push_back(
         finding.is_fix_complete
@@ -152,7 +157,7 @@ void describe_fix(Finding& finding, const Setup& setup, const Evidence& original
                   "{}（{}）。消费者一侧仍可能出现，且没有配置能防止。",
                   finding.check, say.runs(evidence.runs)));
     if (const std::optional<Report>& report = searches.run(changed))
-        if (const std::string why = missing_guarantee(*report, wanted, say); !why.empty())
+        if (const std::string why = missing_guarantee(changed, *report, wanted, say); !why.empty())
             finding.advice.push_back(
                 say("It is still not guaranteed, because {}.", "但仍无保证，因为 {}。", why));
     for (const Remedy& remedy : remedies)
@@ -168,27 +173,61 @@ void describe_fix(Finding& finding, const Setup& setup, const Evidence& original
             say("Newly possible with it: {}.", "修改后新出现的问题：{}。", say.list(worse)));
 }
 
+/// `Kafka 3.4 lacks KIP-966 (fixed in 4.1), KIP-903 (fixed in 3.5)`; empty if it has them all.
+std::string missing_fixes(core::Release release, const Wording& say) {
+    std::vector<std::string> missing;
+    for (const core::Fix fix : replication_fixes)
+        if (const core::FixRow& row = core::row_of(fix); !row.is_in(release))
+            missing.push_back(
+                say("{} (fixed in {})", "{}（{} 中修复）", row.name, core::to_string(row.since)));
+    if (missing.empty()) return {};
+    return say("Kafka {} lacks {}", "Kafka {} 缺少 {}", core::to_string(release),
+               say.list(missing));
+}
+
+/// Whether a later release is the fix. Then `finding` says so.
+bool advise_upgrade(Finding& finding, const Setup& setup, Searches& searches, const Wording& say) {
+    const std::string missing = missing_fixes(setup.release, say);
+    if (missing.empty()) return false;
+    Setup upgraded = setup;
+    upgraded.release = core::row_of(replication_fixes.front()).since;
+    const SymptomSet wanted = symptoms_of(finding.question);
+    const std::optional<Report>& report = searches.run(upgraded);
+    if (!report || !missing_guarantee(upgraded, *report, wanted, say).empty()) return false;
+    const Evidence& evidence = searches.search(upgraded, finding.models(), wanted);
+    if (!evidence.rules_out(wanted)) return false;
+    finding.advice.push_back(
+        say("{}. Upgrade to Kafka {}, where the same search finds nothing in {}.",
+            "{}。请升级到 Kafka {}，在该版本上同样的搜索在 {}中没有再发现。", missing,
+            core::to_string(upgraded.release), say.runs(evidence.runs)));
+    return true;
+}
+
 }  // namespace
 
-std::string missing_guarantee(const Report& report, const SymptomSet& wanted, const Wording& say) {
+std::string missing_guarantee(const Setup& setup, const Report& report, const SymptomSet& wanted,
+                              const Wording& say) {
     for (const std::size_t symptom : wanted) {
         const CheckRow* row = symptoms[symptom].row_in(report);
-        if (row != nullptr && !row->configured.given)
-            return in_words({.because = row->configured.because}, say.language);
+        if (row == nullptr || row->configured.given) continue;
+        return row->configured.because == because::without_replication_fix
+                   ? missing_fixes(setup.release, say)
+                   : in_words({.because = row->configured.because}, say.language);
     }
     return {};
 }
 
 void add_fix(Finding& finding, const Setup& setup, const Evidence& evidence, Searches& searches,
              const Wording& say) {
+    if (!finding.combined.empty() && advise_upgrade(finding, setup, searches, say)) return;
     const std::vector<Remedy> all = remedies_for(setup, finding.question, finding.model, say);
     SymptomSet wanted = symptoms_of(finding.question);
-    FixResult result = FixSearch(setup, finding.model, wanted, searches).run(all, evidence);
+    FixResult result = FixSearch(setup, finding.models(), wanted, searches).run(all, evidence);
     finding.is_fix_complete = result.kind == FixResult::Kind::found;
     if (result.kind == FixResult::Kind::impossible && wanted.size() > 1 &&
         evidence.found[wanted.front()]) {
         wanted.resize(1);
-        result = FixSearch(setup, finding.model, wanted, searches).run(all, evidence);
+        result = FixSearch(setup, finding.models(), wanted, searches).run(all, evidence);
     }
     if (result.kind == FixResult::Kind::found) {
         describe_fix(finding, setup, evidence, result.remedies, wanted, searches, say);
@@ -202,7 +241,7 @@ void add_fix(Finding& finding, const Setup& setup, const Evidence& evidence, Sea
                 "无法确认任何修改，因为其中有些运行无法判定。"));
         return;
     } else if (const auto some =
-                   FixSearch(setup, finding.model, wanted, searches).against_only(all, evidence);
+                   FixSearch(setup, finding.models(), wanted, searches).against_only(all, evidence);
                !some.empty()) {
         finding.fix = spell(setup, some, say);
         finding.advice.push_back(

@@ -29,8 +29,8 @@ std::string faults_text(const Recording& recording, TraceReader& reader, const W
 
 void add_proof(Finding& finding, const Setup& setup, const Symptom& symptom,
                const scenario::Scenario& failing, Searches& searches, const Wording& say) {
-    const std::string title =
-        fmt::format("{} ({})", say.question(finding.question), scenario::to_string(finding.model));
+    const std::string title = fmt::format("{} ({})", say.question(finding.question),
+                                          scenario::to_string(finding.models()));
     const auto labeled =
         scenario::load(scenario_text(setup, finding.name(), title, symptom.expect), "audit");
     ASSERT(labeled.has_value(), "an expectation has made the scenario invalid");

@@ -24,10 +24,13 @@ std::string harm_of(const Finding& finding, const Wording& say) {
         {FaultModel::one_rack, {"one rack fails", "一个机架故障"}},
         {FaultModel::network, {"the network fails", "网络故障"}},
         {FaultModel::clients, {"a client crashes or pauses", "客户端宕机或暂停"}},
-        {FaultModel::power, {"many machines lose power", "多台机器断电"}}};
+        {FaultModel::power, {"many machines lose power", "多台机器断电"}},
+        {FaultModel::operations, {"leaders or replicas move", "Leader 或副本迁移"}},
+        {FaultModel::errors, {"a broker responds with an error", "broker 返回错误"}}};
     return say("{0} if {1}.", "{1}时，{0}。",
                say(harms.at(static_cast<std::size_t>(finding.question))),
-               say(conditions.at(finding.model)));
+               finding.combined.empty() ? say(conditions.at(finding.model))
+                                        : say("several faults overlap", "多个故障重叠"));
 }
 
 /// Turns the table of one configuration into causes.

@@ -29,30 +29,34 @@ bool Evidence::rules_out(const SymptomSet& wanted) const {
            std::ranges::none_of(wanted, [&](std::size_t i) { return found[i] || unjudged[i]; });
 }
 
-const Evidence& Searches::search(const Setup& setup, scenario::FaultModel model,
+const Evidence& Searches::search(const Setup& setup, const Models& models,
                                  const SymptomSet& enough) {
     const std::string text = scenario_text(setup);
-    Evidence& evidence = done_[{text, model}];
-    evidence.is_complete = evidence.runs >= budget_;
+    const std::uint64_t last =
+        models.size() == 1 ? budget_ : (budget_ + runs_per_storm - 1) / runs_per_storm;
+    Evidence& evidence = done_[{text, models}];
+    evidence.is_complete = evidence.runs >= last;
     if (evidence.is_complete || evidence.first_of(enough)) return evidence;
     const auto loaded = scenario::load(text, "audit");
     if (!loaded) evidence.error = loaded.error().list().front().message;
     while (evidence.error.empty() && !evidence.is_complete && !evidence.first_of(enough) &&
            go_on()) {
         const bool may_end_early = !enough.empty() && evidence.runs < first_runs;
-        extend(evidence, *loaded, model, may_end_early ? std::min(first_runs, budget_) : budget_);
+        extend(evidence, *loaded, models, may_end_early ? std::min(first_runs, last) : last);
+        evidence.is_complete = evidence.runs >= last;
     }
     return evidence;
 }
 
-void Searches::extend(Evidence& evidence, const scenario::Scenario& scenario,
-                      scenario::FaultModel model, std::uint64_t last_seed) {
+void Searches::extend(Evidence& evidence, const scenario::Scenario& scenario, const Models& models,
+                      std::uint64_t last_seed) {
     FaultSearchOptions options{
-        .models = {model},
+        .models = models,
         .seeds = {evidence.runs + 1, last_seed},
         .workers = options_.workers,
         .stops_when_all_found = false,
-        .go_on = [&](std::uint64_t done, std::uint64_t) { return go_on(done); }};
+        .go_on = [&](std::uint64_t done, std::uint64_t) { return go_on(done); },
+        .phases = models.size() == 1 ? SearchPhases::aimed : SearchPhases::storms};
     for (const Symptom& symptom : symptoms) {
         options.watches.push_back(watch_for(symptom));
         options.watches.push_back({"not judged", [&symptom](const Report& report) {
@@ -71,7 +75,6 @@ void Searches::extend(Evidence& evidence, const scenario::Scenario& scenario,
     evidence.defects.insert(evidence.defects.end(), result->defects.begin(), result->defects.end());
     evidence.runs += result->tried.runs;
     evidence.runs_with_faults += result->tried.runs_with_faults;
-    evidence.is_complete = evidence.runs >= budget_;
     runs_ += result->tried.runs;
 }
 

@@ -8,7 +8,10 @@
 
 namespace brokerscope::sim::audit {
 
-/// What a search of one setup under one model has seen so far.
+/// One model gets aimed faults, and several get storms.
+using Models = std::vector<scenario::FaultModel>;
+
+/// What a search of one setup has seen so far.
 struct Evidence {
     std::array<std::optional<FailingRun>, symptoms.size()> found;
     std::array<bool, symptoms.size()> unjudged{};  ///< in at least one run
@@ -30,10 +33,11 @@ public:
 
     /// The number of runs in later searches. A search that was complete continues up to it.
     void set_budget(std::uint64_t runs) { budget_ = runs; }
+    /// A storm costs about as much as this many aimed runs, and counts so toward the budget.
+    static constexpr std::uint64_t runs_per_storm = 10;
     /// Searches until the budget is spent, or soon after one of `enough` is found. The result stays
     /// valid as long as this object.
-    const Evidence& search(const Setup& setup, scenario::FaultModel model,
-                           const SymptomSet& enough = {});
+    const Evidence& search(const Setup& setup, const Models& models, const SymptomSet& enough = {});
     /// One run, with the seed and faults of `like` if that is given. Nothing if the faults do not
     /// fit the setup, or the run was stopped.
     const std::optional<Report>& run(const Setup& setup, const scenario::Scenario* like = nullptr);
@@ -51,12 +55,12 @@ public:
     std::map<std::string, Finding> proofs;
 
 private:
-    void extend(Evidence& evidence, const scenario::Scenario& scenario, scenario::FaultModel model,
+    void extend(Evidence& evidence, const scenario::Scenario& scenario, const Models& models,
                 std::uint64_t last_seed);
 
     const AuditOptions& options_;
     std::uint64_t budget_;
-    std::map<std::pair<std::string, scenario::FaultModel>, Evidence> done_;  ///< by scenario text
+    std::map<std::pair<std::string, Models>, Evidence> done_;  ///< by scenario text
     std::map<std::pair<std::string, std::uint64_t>, std::optional<Report>> reports_;  ///< and seed
     std::uint64_t runs_ = 0;
     std::uint64_t runs_before_step_ = 0;

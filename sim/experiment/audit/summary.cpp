@@ -144,9 +144,14 @@ std::string verdict_of(const Scan& scan) {
                    "通过：除已接受的问题外，没有其他问题。");
     std::vector<scenario::FaultModel> models = scan.audits.front().audit.models;
     if (scan.excludes_power) std::erase(models, scenario::FaultModel::power);
-    return say("PASS: {} held in every run under {}.", "通过：{} 在 {} 下的每次运行中都成立。",
+    const auto is_combined = [](const UnitAudit& one) { return !one.audit.combined.empty(); };
+    return say("PASS: {} held in every run under {}{}.",
+               "通过：{0} 在 {1} 下{2}的每次运行中都成立。",
                scan.required.empty() ? "at-least-once" : say.list(scan.required),
-               scenario::to_string(models));
+               scenario::to_string(models),
+               std::ranges::all_of(scan.audits, is_combined)
+                   ? say(", alone and combined", "（单独及组合）")
+                   : "");
 }
 
 std::vector<std::string> closing_lines(const Scan& scan, bool verbose) {

@@ -17,7 +17,7 @@ std::vector<std::string> reasons_for(const Audit& audit, std::optional<bool> ans
         for (const Finding& other : audit.findings)
             if (other.question == finding.question && other.possible == answer &&
                 other.reason == finding.reason)
-                models.emplace_back(scenario::to_string(other.model));
+                models.emplace_back(other.column());
         std::string note = say("{} ({}): {}", "{}（{}）：{}", say.question(finding.question),
                                say.list(models), finding.reason);
         if (std::ranges::find(notes, note) == notes.end()) notes.push_back(std::move(note));
@@ -53,6 +53,8 @@ std::string Wording::model(scenario::FaultModel model) const {
         case network: return say("lost messages, cut links", "丢包、链路中断");
         case clients: return say("clients crash or pause", "客户端宕机或暂停");
         case power: return say("many machines lose power", "多台机器同时断电");
+        case operations: return say("leaders and replicas move", "leader 和副本迁移");
+        case errors: return say("brokers respond with errors", "broker 返回错误响应");
     }
     UNREACHABLE("a model without a label");
 }
@@ -93,6 +95,16 @@ std::vector<NoteSection> note_sections(const Audit& audit) {
         {say("Ignored, with no bearing on delivery", "已忽略，与投递无关"), std::move(ignored)}};
     std::erase_if(sections, [](const NoteSection& section) { return section.notes.empty(); });
     return sections;
+}
+
+std::vector<std::vector<const Finding*>> table_rows(const Audit& audit) {
+    std::vector<std::vector<const Finding*>> rows;
+    for (const Finding& finding : audit.findings) {
+        if (rows.empty() || rows.back().front()->question != finding.question) rows.emplace_back();
+        rows.back().push_back(&finding);
+    }
+    for (auto& row : rows) row.resize(audit.models.size() + (audit.combined.empty() ? 0 : 1));
+    return rows;
 }
 
 int number_of(const Audit& audit, const Finding& finding) {

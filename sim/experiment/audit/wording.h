@@ -42,6 +42,9 @@ struct NoteSection {
 /// Everything that follows the findings. Sections without notes are omitted.
 std::vector<NoteSection> note_sections(const Audit& audit);
 
+/// For each question, its finding in each column. `combined` may have none.
+std::vector<std::vector<const Finding*>> table_rows(const Audit& audit);
+
 /// The number under which a possible failure is described, from 1.
 int number_of(const Audit& audit, const Finding& finding);
 

@@ -15,6 +15,8 @@ ClusterHealth::ClusterHealth(const scenario::Scenario& scenario, const trace::Na
         brokers_.push_back(*name);
         by_id_[broker.node_id.value] = *name;
     }
+    for (const scenario::Controller& controller : scenario.cluster.controllers)
+        controllers_.push_back(*names.find(controller.id));
 }
 
 void ClusterHealth::on_event(const trace::Event& event) {
@@ -84,6 +86,10 @@ bool ClusterHealth::is_healthy() const {
 
 bool ClusterHealth::is_broker(Name node) const {
     return std::ranges::find(brokers_, node) != brokers_.end();
+}
+
+bool ClusterHealth::is_controller(Name node) const {
+    return std::ranges::find(controllers_, node) != controllers_.end();
 }
 
 const ClusterHealth::Partition* ClusterHealth::find(trace::Partition partition) const {

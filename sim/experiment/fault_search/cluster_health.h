@@ -31,8 +31,10 @@ public:
     /// The node has a process that is not paused.
     bool is_running(Name node) const { return running_.contains(node); }
     bool is_broker(Name node) const;
+    bool is_controller(Name node) const;
     /// In the scenario's order.
     const std::vector<Name>& brokers() const { return brokers_; }
+    const std::vector<Name>& controllers() const { return controllers_; }
     /// Null if the partition does not exist.
     const Partition* find(core::trace::Partition partition) const;
 
@@ -41,7 +43,7 @@ private:
     void note_node(const core::trace::Event& event);
     void set_isr(core::trace::Partition partition, const core::trace::BrokerList& isr);
 
-    std::vector<Name> brokers_;
+    std::vector<Name> brokers_, controllers_;
     std::map<std::int32_t, Name> by_id_;
     std::set<Name> running_, registered_, unfenced_;
     std::map<Name, std::int32_t> replication_factors_;  ///< by topic

@@ -1,6 +1,7 @@
 #include "sim/experiment/fault_search/failure_limit.h"
 
 #include <algorithm>
+#include <ranges>
 #include <type_traits>
 
 namespace brokerscope::sim {
@@ -60,6 +61,14 @@ FailureLimit::FailureLimit(const scenario::Scenario& scenario, trace::NameTable&
     : scenario_(scenario), names_(names), roles_(scenario, names), health_(scenario, names) {
     for (std::size_t i = 0; i < health_.brokers().size(); ++i)
         racks_[health_.brokers()[i]] = scenario.cluster.brokers[i].rack;
+    for (std::size_t i = 0; has(scenario::FaultModel::one_rack) && i < health_.controllers().size();
+         ++i) {
+        const std::string& rack = scenario.cluster.controllers[i].rack;
+        if (rack.empty()) continue;
+        if (std::ranges::count(racks_ | std::views::values, rack) == 0)
+            witnesses_.push_back(health_.controllers()[i]);
+        racks_[health_.controllers()[i]] = rack;
+    }
 }
 
 bool FailureLimit::has(scenario::FaultModel model) const {
@@ -74,9 +83,11 @@ void FailureLimit::on_event(const trace::Event& event) {
             note_action(fault->action, event);
         return;
     }
+    if (std::holds_alternative<trace::NodeStarted>(event.payload)) closing_.erase(event.node);
     if (failed_.empty()) return;
     if (std::holds_alternative<trace::FaultEnded>(event.payload)) lasting_.erase(event.cause);
-    if (lasting_.empty() && health_.is_healthy()) {
+    const auto is_back = [&](Name server) { return health_.is_running(server); };
+    if (lasting_.empty() && health_.is_healthy() && std::ranges::all_of(failed_, is_back)) {
         failed_.clear();
         last_fault_ = -1;
     }
@@ -91,6 +102,9 @@ void FailureLimit::note_action(const scenario::Action& action, const trace::Even
         return;
     }
     if (name_of(action) != names_.text(fired.action)) return;
+    if (const auto* shutdown = std::get_if<scenario::Shutdown>(&action.what))
+        for (const Name node : roles_.resolve(shutdown->node, nullptr))
+            if (target_lists(names_.text(fired.target), names_.text(node))) closing_.insert(node);
     const BrokerImpact impact =
         std::visit([](const auto& what) { return impact_of(what); }, action.what);
     if (impact.kind == Kind::blocks && has(scenario::FaultModel::network)) return;
@@ -100,7 +114,7 @@ void FailureLimit::note_action(const scenario::Action& action, const trace::Even
     // A blocked link counts against one side: the first that may fail, or else the smallest.
     std::vector<Name> hit;
     for (const scenario::NodeRefs& side : impact.sides) {
-        std::vector<Name> brokers = brokers_among(side, fired.target);
+        std::vector<Name> brokers = servers_among(side, fired.target);
         if (brokers.empty() || (!hit.empty() && allows(hit))) continue;
         if (hit.empty() || allows(brokers) || brokers.size() < hit.size()) hit = std::move(brokers);
     }
@@ -114,34 +128,39 @@ void FailureLimit::note_action(const scenario::Action& action, const trace::Even
 }
 
 /// `drawn` is the target of `fault.fired`, which names the nodes that `any(…)` has drawn.
-std::vector<FailureLimit::Name> FailureLimit::brokers_among(const scenario::NodeRefs& refs,
+std::vector<FailureLimit::Name> FailureLimit::servers_among(const scenario::NodeRefs& refs,
                                                             Name drawn) const {
     std::vector<Name> brokers;
     for (const scenario::NodeRef& ref : refs)
         for (const Name node : roles_.resolve({ref}, nullptr))
-            if (health_.is_broker(node) && (ref.kind != scenario::NodeRef::Kind::any ||
-                                            target_lists(names_.text(drawn), names_.text(node))))
+            if (racks_.contains(node) && (ref.kind != scenario::NodeRef::Kind::any ||
+                                          target_lists(names_.text(drawn), names_.text(node))))
                 brokers.push_back(node);
     return brokers;
 }
 
-std::vector<FailureLimit::Name> FailureLimit::rack_of(Name broker) const {
-    const std::string& rack = racks_.at(broker);
-    if (rack.empty()) return {broker};
-    std::vector<Name> brokers = health_.brokers();
-    std::erase_if(brokers, [&](Name other) { return racks_.at(other) != rack; });
-    return brokers;
+std::vector<FailureLimit::Name> FailureLimit::rack_of(Name server) const {
+    const std::string& rack = racks_.at(server);
+    if (rack.empty()) return {server};
+    std::vector<Name> nodes =
+        roles_.resolve({{.kind = scenario::NodeRef::Kind::rack, .name = rack}}, nullptr);
+    // A combined controller goes with its broker, and a client may not have started yet.
+    std::erase_if(nodes, [&](Name node) {
+        return !racks_.contains(node) && (health_.is_controller(node) || !health_.is_running(node));
+    });
+    return nodes;
 }
 
-bool FailureLimit::allows(const std::vector<Name>& brokers) const {
+bool FailureLimit::allows(std::vector<Name> nodes) const {
+    std::erase_if(nodes, [&](Name node) { return !racks_.contains(node); });
     const bool by_rack = has(scenario::FaultModel::one_rack);
-    if (brokers.empty() || (!by_rack && !has(scenario::FaultModel::one_broker))) return true;
-    const Name first = brokers.front();
+    if (nodes.empty() || (!by_rack && !has(scenario::FaultModel::one_broker))) return true;
+    const Name first = nodes.front();
     const auto fails_with_first = [&](Name other) {
         return other == first ||
                (by_rack && !racks_.at(first).empty() && racks_.at(other) == racks_.at(first));
     };
-    return std::ranges::all_of(brokers, fails_with_first) &&
+    return std::ranges::all_of(nodes, fails_with_first) &&
            std::ranges::all_of(failed_, fails_with_first);
 }
 

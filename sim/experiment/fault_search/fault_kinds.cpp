@@ -3,7 +3,6 @@
 #include "core/base/assert.h"
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/settings.h"
-#include "sim/scenario/yaml_text.h"
 
 #include <fmt/format.h>
 
@@ -18,7 +17,6 @@ namespace {
 using scenario::FaultModel;
 using On = FaultKind::Target;
 using Act = FaultKind::Act;
-using Nodes = std::vector<core::trace::Name>;
 
 constexpr auto fault_kind_table = [] {
     using enum FaultModel;
@@ -49,6 +47,8 @@ constexpr auto fault_kind_table = [] {
         {network, On::link, cut, delivery},
         {network, On::client, isolate, session},
         {network, On::message, hold, brief},
+        {network, On::pair, cut, failover},
+        {network, On::followers, cut_from_controller, failover},
 
         {clients, On::client, crash, brief},
         {clients, On::client, pause, session},
@@ -61,12 +61,20 @@ constexpr auto fault_kind_table = [] {
         {power, On::machines, power_loss, failover},
         {power, On::isr, power_loss, failover},
         {power, On::broker, power_loss, failover, true},
+
+        {operations, On::partition, elect, brief},
+        {operations, On::controller, shutdown, failover},
+        {operations, On::partition, reassign, brief},
+
+        {errors, On::message, error, brief},
+        {errors, On::message, fatal_error, brief},
     });
 }();
 
-constexpr std::array<std::string_view, 9> target_words{
-    "broker", "rack", "follower", "isr", "brokers", "machines", "client", "message", "link"};
-constexpr std::array<std::string_view, 16> act_words{"crash",
+constexpr std::array<std::string_view, 13> target_words{
+    "broker", "rack",    "follower", "followers", "isr",       "brokers",   "machines",
+    "client", "message", "link",     "pair",      "partition", "controller"};
+constexpr std::array<std::string_view, 20> act_words{"crash",
                                                      "power-loss",
                                                      "pause",
                                                      "shutdown",
@@ -81,7 +89,11 @@ constexpr std::array<std::string_view, 16> act_words{"crash",
                                                      "lose-silently",
                                                      "delay",
                                                      "join",
-                                                     "hold"};
+                                                     "hold",
+                                                     "elect",
+                                                     "reassign",
+                                                     "error",
+                                                     "fatal-error"};
 
 /// The longest value of a timeout among all nodes of a role, or its default if there are none.
 core::Duration longest_timeout(const scenario::Scenario& scenario, core::ConfigRole role,
@@ -114,158 +126,6 @@ core::Duration longest_timeout(const scenario::Scenario& scenario, core::ConfigR
     }
     return core::milliseconds(std::min(longest, most_ms));
 }
-
-class ActionWriter {
-public:
-    ActionWriter(const StepOccurrence& occurrence, const FaultKind& kind,
-                 const FaultDetails& details, const StepContext& context)
-        : occurrence_(occurrence),
-          kind_(kind),
-          details_(details),
-          context_(context),
-          health_(context.limit.health()) {}
-
-    std::optional<std::string> write() const {
-        if (is_in_application(occurrence_.step) && kind_.target != On::client &&
-            kind_.target != On::machines)
-            return std::nullopt;
-        if (kind_.target == On::message) return on_message();
-        const Nodes nodes = targets();
-        if (nodes.empty()) return std::nullopt;
-        const bool is_limited =
-            kind_.model == FaultModel::one_broker || kind_.model == FaultModel::one_rack;
-        if (is_limited && !context_.limit.allows(nodes)) return std::nullopt;
-        const bool is_running = std::ranges::any_of(
-            nodes, [&](core::trace::Name node) { return health_.is_running(node); });
-        if (!is_running && kind_.act != Act::power_loss) return std::nullopt;
-        if (kind_.act == Act::join) return join();
-        const std::string action = on_nodes(nodes);
-        if (action.empty()) return std::nullopt;
-        return fmt::format("do: {{{}}}, for: {}", action, scenario::to_string(details_.duration));
-    }
-
-private:
-    std::optional<std::string> on_message() const {
-        if (!occurrence_.is_message()) return std::nullopt;
-        if (kind_.act == Act::hold) {
-            // A late response finds its connection closed, but a late request is still handled.
-            if (occurrence_.filter.direction != core::trace::Kind::request ||
-                occurrence_.step == ProtocolStep::heartbeat)
-                return std::nullopt;
-            return "do: hold";
-        }
-        if (kind_.act == Act::lose) return "do: lose";
-        if (kind_.act == Act::lose_silently) return "do: {lose: {notice: silence}}";
-        return fmt::format("do: {{delay: {{by: {}}}}}", scenario::to_string(details_.duration));
-    }
-
-    Nodes targets() const {
-        const Nodes& brokers = health_.brokers();
-        const core::trace::Name broker = details_.takes_any_broker && kind_.target != On::link
-                                             ? brokers[details_.pick % brokers.size()]
-                                             : occurrence_.broker;
-        const ClusterHealth::Partition* partition = health_.find(occurrence_.partition);
-        switch (kind_.target) {
-            case On::broker:
-            case On::link: return {broker};
-            case On::rack: return context_.limit.rack_of(broker);
-            case On::follower: {
-                if (partition == nullptr) return {};
-                Nodes followers = partition->isr;
-                std::erase(followers, partition->leader);
-                if (followers.empty()) return {};
-                return {followers[details_.pick % followers.size()]};
-            }
-            case On::isr: return partition == nullptr ? Nodes{} : partition->isr;
-            case On::brokers: return brokers;
-            case On::machines: return machines();
-            case On::client:
-                return occurrence_.client == core::trace::Name{} ? Nodes{}
-                                                                 : Nodes{occurrence_.client};
-            case On::message: break;
-        }
-        UNREACHABLE("a target without nodes");
-    }
-
-    Nodes machines() const {
-        Nodes nodes = health_.brokers();
-        nodes.push_back(controller());
-        for (const scenario::Client& client : context_.scenario.clients)
-            if (const auto* name = context_.names.find(client.id);
-                name && health_.is_running(*name))
-                nodes.push_back(*name);
-        return nodes;
-    }
-
-    core::trace::Name controller() const {
-        return *context_.names.find(context_.scenario.cluster.controllers.front().id);
-    }
-
-    /// The nodes on the other side of a cut.
-    Nodes peers_of(const Nodes& nodes) const {
-        Nodes peers;
-        if (kind_.target == On::link) {
-            const StepFilter& filter = occurrence_.filter;
-            if (occurrence_.is_message())
-                peers.push_back(filter.node == occurrence_.broker ? filter.to : filter.node);
-            else if (occurrence_.client != core::trace::Name{})
-                peers.push_back(occurrence_.client);
-            return peers;
-        }
-        if (kind_.act != Act::cut_from_controller)
-            for (const core::trace::Name broker : health_.brokers())
-                if (std::ranges::find(nodes, broker) == nodes.end()) peers.push_back(broker);
-        if (kind_.act != Act::cut_from_brokers) peers.push_back(controller());
-        return peers;
-    }
-
-    std::string on_nodes(const Nodes& nodes) const {
-        const std::string own = list(nodes);
-        if (kind_.act == Act::power_loss)
-            return fmt::format("power-loss: {{node: {}, keep: {}}}", own,
-                               details_.keeps_some_pages ? "by-seed" : "none");
-        if (kind_.act <= Act::isolate)
-            return fmt::format("{}: {}", act_words[static_cast<std::size_t>(kind_.act)], own);
-        const Nodes peers = peers_of(nodes);
-        if (peers.empty()) return {};
-        if (kind_.act == Act::cut_inbound)
-            return fmt::format("one-way: {{from: {}, to: {}}}", list(peers), own);
-        if (kind_.act == Act::cut_outbound)
-            return fmt::format("one-way: {{from: {}, to: {}}}", own, list(peers));
-        return fmt::format("cut: [{}, {}]", own, list(peers));
-    }
-
-    /// One more instance of a group member. A client that also produces would send its records a
-    /// second time, and one that the scenario scales has its own plan.
-    std::optional<std::string> join() const {
-        const scenario::Client* client =
-            context_.scenario.client(context_.names.text(occurrence_.client));
-        if (!client->consumer || client->consumer->subscribe.empty() || client->producer)
-            return std::nullopt;
-        constexpr int instances_max = 100;
-        int instances = 1;
-        for (const scenario::Client& other : context_.scenario.clients) {
-            if (other.family != client->family) continue;
-            if (other.dormant || ++instances > instances_max) return std::nullopt;
-        }
-        return fmt::format("do: {{scale: {{client: {}, instances: {}}}}}",
-                           scenario::yaml_scalar(client->family), instances);
-    }
-
-    std::string list(const Nodes& nodes) const {
-        std::vector<std::string> names;
-        names.reserve(nodes.size());
-        for (const core::trace::Name node : nodes)
-            names.push_back(scenario::yaml_scalar(context_.names.text(node)));
-        return names.size() == 1 ? names.front() : scenario::flow_list(names);
-    }
-
-    const StepOccurrence& occurrence_;
-    const FaultKind& kind_;
-    const FaultDetails& details_;
-    const StepContext& context_;
-    const ClusterHealth& health_;
-};
 
 }  // namespace
 
@@ -316,11 +176,6 @@ std::vector<FaultKind> fault_kinds_of(const std::vector<FaultModel>& models) {
         }
     }
     return kinds;
-}
-
-std::optional<std::string> action_at(const StepOccurrence& occurrence, const FaultKind& kind,
-                                     const FaultDetails& details, const StepContext& context) {
-    return ActionWriter(occurrence, kind, details, context).write();
 }
 
 }  // namespace brokerscope::sim

@@ -1,8 +1,6 @@
 #pragma once
 // The kinds of fault that each model allows, and how one becomes an explicit fault at a step.
 
-#include "sim/experiment/fault_search/failure_limit.h"
-#include "sim/experiment/fault_search/protocol_steps.h"
 #include "sim/scenario/scenario.h"
 
 #include <cstdint>
@@ -32,12 +30,16 @@ struct FaultKind {
         broker,
         rack,
         follower,
+        followers,  ///< all in the ISR
         isr,
         brokers,
-        machines,  ///< the brokers, the controller and the running clients
+        machines,  ///< the brokers, the controllers and the running clients
         client,
         message,
         link,  ///< between the step's broker and its peer
+        pair,  ///< the step's broker and any one other node
+        partition,
+        controller,  ///< the active one
     };
     enum class Act : std::uint8_t {
         crash,
@@ -46,8 +48,8 @@ struct FaultKind {
         shutdown,
         isolate,
         cut_from_brokers,
-        cut_from_controller,
-        cut_from_cluster,  ///< from both; clients still reach the target
+        cut_from_controller,  ///< from the whole quorum
+        cut_from_cluster,     ///< from both; clients still reach the target
         cut,
         cut_inbound,
         cut_outbound,
@@ -56,6 +58,10 @@ struct FaultKind {
         delay,
         join,
         hold,  ///< a request, until a step after its sender has given up on it
+        elect,
+        reassign,
+        error,        ///< one that the client retries
+        fatal_error,  ///< one that it does not
     };
 
     scenario::FaultModel model = scenario::FaultModel::one_broker;
@@ -67,29 +73,13 @@ struct FaultKind {
 
     /// `broker-crash`.
     std::string name() const;
+    /// Whether it is aimed only once at each place, after the more dangerous kinds.
+    bool is_aimed_last() const { return target == Target::pair || target == Target::followers; }
+    /// It is of use only together with a later release or fault.
+    bool needs_sequel() const { return act == Act::hold || length == FaultLength::commit; }
 };
 
 /// Within each model, the kinds that most often do harm come first.
 std::vector<FaultKind> fault_kinds_of(const std::vector<scenario::FaultModel>& models);
-
-/// The details of a fault that its kind leaves open.
-struct FaultDetails {
-    core::Duration duration;
-    std::size_t pick = 0;           ///< chooses among equal targets
-    bool takes_any_broker = false;  ///< instead of the step's own
-    bool keeps_some_pages = false;  ///< in a power loss
-};
-
-/// What is known about a run when a step occurs.
-struct StepContext {
-    const scenario::Scenario& scenario;
-    const core::trace::NameTable& names;
-    const FailureLimit& limit;
-};
-
-/// The fault's keys without its trigger, such as `do: {crash: broker-1}, for: 13s`. Nothing if the
-/// kind does not apply at this step or would exceed its model's limit.
-std::optional<std::string> action_at(const StepOccurrence& occurrence, const FaultKind& kind,
-                                     const FaultDetails& details, const StepContext& context);
 
 }  // namespace brokerscope::sim

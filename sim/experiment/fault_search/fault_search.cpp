@@ -51,7 +51,8 @@ std::string watched_run(const SearchSpace& space, const std::vector<Watch>& watc
     } else {
         defect = "the cluster was not up by time 0";
     }
-    return fmt::format("{}\n{}\n{}\n{}", to_words(space.tried_in(searched)), defect, marks,
+    return fmt::format("{}\n{}\n{}\n{}",
+                       to_words(space.tried_in(searched, seed, marks.contains('+'))), defect, marks,
                        marks.contains('+') ? to_yaml(searched.run->scenario()) : "");
 }
 
@@ -71,7 +72,7 @@ void add_watched_run(const PieceDone& done, std::uint64_t seed, FaultSearchResul
     if (!defect.empty()) result.defects.push_back({seed, defect});
     for (std::size_t i = 0; i < marks.size(); ++i) {
         if (marks[i] != '+' || result.found[i]) continue;
-        auto failing = scenario::load(text, "the failing run", {.seed = seed});
+        auto failing = scenario::load(text, "the failing run");
         ASSERT(failing.has_value(), "a scenario that has run cannot be read back");
         result.found[i] = FailingRun{seed, done.piece + 1, std::move(*failing)};
     }
@@ -88,10 +89,11 @@ std::expected<FaultSearchResult, std::string> search_faults(const scenario::Scen
             result.is_interrupted = true;
         return !result.is_interrupted;
     };
-    const auto space = SearchSpace::survey(scenario, options.models, options.workers, go_on);
+    const auto space =
+        SearchSpace::survey(scenario, options.models, options.workers, go_on, options.phases);
     if (result.is_interrupted) return result;
     if (!space) return std::unexpected(space.error());
-    result.aimed_runs = space->plans().aimed_count();
+    result.aimed_runs = space->plans().last_aimed_seed();
     const auto is_finished = [&] {
         return options.stops_when_all_found && !result.found.empty() &&
                std::ranges::all_of(result.found, [](const auto& one) { return one.has_value(); });

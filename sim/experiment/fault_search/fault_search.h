@@ -2,10 +2,11 @@
 // Adds faults to a scenario, within named fault models, and looks for runs that fail
 // (docs/guides/search.md).
 //
-// The faults of a run depend only on the scenario, the models and the seed. The first seeds try
-// each kind of fault at each protocol step, the most dangerous pairs first; later seeds try random
-// combinations. Runs happen in forked workers, and no result depends on how many there are.
+// The faults of a run depend only on the scenario, the models and the seed. The first seeds aim at
+// protocol steps, the most dangerous first; later ones are storms. Runs happen in forked workers,
+// and no result depends on how many there are.
 
+#include "sim/experiment/fault_search/search_phases.h"
 #include "sim/experiment/sweep/faults_tried.h"
 #include "sim/experiment/sweep/seeds.h"
 #include "sim/judge/verdict/report.h"
@@ -39,13 +40,14 @@ struct FaultSearchOptions {
     bool stops_when_all_found = true;
     /// Called after each run and a few times per second; false interrupts the search.
     std::function<bool(std::uint64_t done, std::uint64_t total)> go_on;
+    SearchPhases phases = SearchPhases::all;
 };
 
 struct FailingRun {
     std::uint64_t seed = 1;
     std::uint64_t runs = 0;  ///< up to and including this one
-    /// An ordinary scenario: the given one with this seed, `fault_models`, and at most three more
-    /// faults on named nodes. `Run` reproduces the failure.
+    /// An ordinary scenario: the given one with this seed, `fault_models`, and more faults on named
+    /// nodes. A storm also spreads its records. `Run` reproduces the failure.
     scenario::Scenario scenario;
 };
 
@@ -60,7 +62,7 @@ struct FaultSearchResult {
     std::vector<DefectiveRun> defects;
     /// `tried.runs` counts the runs. If `tried.runs_with_faults` is 0, the search proves nothing.
     FaultsTried tried;
-    /// Seeds 1 to this number try each kind of fault at each step; later seeds are random.
+    /// Seeds 1 to this number try each kind of fault at each step; later seeds are storms.
     std::uint64_t aimed_runs = 0;
     bool is_interrupted = false;
 };

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -16,21 +17,48 @@ namespace {
 
 /// Changes with the way that seeds become faults, so that such results are never added up.
 std::string plan_fingerprint(const FaultPlans& plans) {
-    constexpr std::uint64_t random_sample = 100;
-    std::string text;
-    for (std::uint64_t seed = 1; seed <= plans.aimed_count() + random_sample; ++seed)
-        for (const PlannedFault& fault : plans.plan(seed))
+    constexpr std::uint64_t sample = 1000;
+    std::string text =
+        fmt::format("{} {}\n", std::to_underlying(plans.phases()), plans.default_seeds());
+    for (std::uint64_t seed = 1; seed <= sample; ++seed)
+        for (const PlannedFault& fault : plans.plan(seed).value_or(FaultPlan{}))
             text += fmt::format("{} {} {} {} {}\n", seed, plans.kinds()[fault.kind].name(),
                                 to_string(fault.step), fault.skipped, fault.details.duration.ns);
     return text;
 }
 
+/// The guarantees and checks under `expect`.
+std::vector<std::string> expected_names(const scenario::Expect& expect) {
+    std::vector<std::string> names = expect.guarantees;
+    for (const scenario::Expectation& check : expect.checks)
+        if (!check.is_implied && std::ranges::count(names, check.name) == 0)
+            names.push_back(check.name);
+    return names;
+}
+
+FaultSearchPlan plan_of(const SearchSpace& space) {
+    const FaultPlans& plans = space.plans();
+    FaultSearchPlan plan{.aimed_seeds = plans.last_aimed_seed(),
+                         .default_seeds = plans.default_seeds(),
+                         .single_faults = plans.single_faults(),
+                         .protocol_steps = plans.steps()};
+    for (const scenario::FaultModel model : space.scenario().fault_models)
+        plan.models.emplace_back(to_string(model));
+    for (const ProtocolStep step : plans.aimed().steps()) plan.steps.emplace_back(to_string(step));
+    if (const auto until = space.spread_until())
+        plan.spread_seconds = until->ns / core::seconds(1).ns;
+    if (plans.phases() == SearchPhases::exhaustive) plan.exhaustive_seed = space.scenario().seed;
+    plan.expected = expected_names(space.scenario().expect);
+    return plan;
+}
+
 std::string describe_added(const SearchSpace& space, const SearchRun& searched) {
+    if (searched.is_storm) return fmt::format("a storm of {} faults", searched.faults.size());
     std::vector<std::string> faults;
     faults.reserve(searched.faults.size());
     for (const AddedFault& fault : searched.faults) {
         faults.push_back(fmt::format("{} at {}", space.plans().kinds()[fault.kind].name(),
-                                     to_string(fault.step)));
+                                     to_string(fault.place.value_or(StepPlace{}).step)));
         if (fault.released_at)
             faults.back() += fmt::format(" until {}", to_string(*fault.released_at));
     }
@@ -69,17 +97,21 @@ SweptScenario swept_with_faults(const std::shared_ptr<const SearchSpace>& space,
                                 std::string replay) {
     const scenario::Scenario& scenario = space->scenario();
     SweptScenario result = swept(scenario, std::move(name), std::move(replay));
-    result.content = sweep_content(result.content + plan_fingerprint(space->plans()));
-    for (const scenario::FaultModel model : scenario.fault_models)
-        result.search.models.emplace_back(to_string(model));
-    result.search.aimed_seeds = space->plans().aimed_count();
-    for (const ProtocolStep step : space->plans().aimed_steps())
-        result.search.steps.emplace_back(to_string(step));
+    result.content = sweep_content(
+        fmt::format("{} {} {}", result.content, scenario.seed, plan_fingerprint(space->plans())));
+    result.search = plan_of(*space);
     result.judge = [space](std::uint64_t seed) {
         const SearchRun searched = space->run(seed);
         RunOutcome outcome = outcome_of(*searched.run);
         outcome.struck.resize(std::min(outcome.struck.size(), space->scenario().faults.size()));
-        outcome.coverage.tried = space->tried_in(searched);
+        // Some faults of a storm have no effect, which is no flaw of the scenario.
+        if (std::ranges::count(outcome.struck, false) == 0) {
+            outcome.coverage.with_idle_fault = 0;
+            if (outcome.fate == Fate::idle_fault) outcome.fate = Fate::as_expected;
+        }
+        for (auto* table : {&outcome.coverage.allowed, &outcome.coverage.unguaranteed})
+            for (auto& [check, row] : *table) row.first_seed = seed;
+        outcome.coverage.tried = space->tried_in(searched, seed, is_failure(outcome.fate));
         if (is_failure(outcome.fate))
             outcome.example +=
                 (outcome.example.empty() ? "" : "; ") + describe_added(*space, searched);

@@ -77,6 +77,7 @@ std::optional<ProtocolStep> step_of_message(const trace::Message& message) {
             break;
         default: break;
     }
+    if (is_request && !message.quiet) return ProtocolStep::request_in_flight;
     return std::nullopt;
 }
 
@@ -90,7 +91,8 @@ std::string StepOccurrence::trigger(const trace::NameTable& names) const {
         fields.add("to", scenario::yaml_scalar(names.text(filter.to)));
         fields.add("api", core::to_string(filter.api));
         fields.add("kind", trace::name_of(filter.direction));
-        if (filter.api == core::ApiKey::fetch || filter.api == core::ApiKey::share_fetch ||
+        if (step == ProtocolStep::request_in_flight || filter.api == core::ApiKey::fetch ||
+            filter.api == core::ApiKey::share_fetch ||
             filter.api == core::ApiKey::share_group_heartbeat ||
             filter.api == core::ApiKey::consumer_group_heartbeat)
             fields.add("quiet", "false");
@@ -133,6 +135,8 @@ void StepFinder::report(StepOccurrence occurrence, ProtocolStep step, Name broke
     occurrence.step = step;
     occurrence.broker = broker;
     occurrence.client = client;
+    const bool is_produce = occurrence.filter.api == core::ApiKey::produce;
+    occurrence.topic = is_produce ? last_topics_[client] : occurrence.partition.topic;
     if (occurrence.partition == Partition{}) occurrence.partition = last_written_[broker];
     listener_(occurrence);
 }
@@ -141,6 +145,18 @@ void StepFinder::report_in_application(StepOccurrence occurrence, ProtocolStep s
     if (client_named(client) == nullptr) return;
     occurrence.step = step;
     occurrence.client = client;
+    listener_(occurrence);
+}
+
+void StepFinder::report_other_message(StepOccurrence occurrence, ProtocolStep step) {
+    // A trigger cannot name the node that carries out admin operations.
+    const auto is_nameable = [&](Name node) {
+        return health_.is_broker(node) || health_.is_controller(node) ||
+               client_named(node) != nullptr;
+    };
+    if (!is_nameable(occurrence.filter.node) || !is_nameable(occurrence.filter.to)) return;
+    occurrence.step = step;
+    if (client_named(occurrence.filter.node) != nullptr) occurrence.client = occurrence.filter.node;
     listener_(occurrence);
 }
 
@@ -178,6 +194,9 @@ void StepFinder::on(const Event& event, const trace::MessageSent& fact) {
     StepOccurrence occurrence =
         count(event, {.node = fact.from, .to = fact.to, .api = fact.api, .direction = fact.kind});
     if (step == ProtocolStep::heartbeat) return report(occurrence, *step, fact.from);
+    if (step == ProtocolStep::request_in_flight) return report_other_message(occurrence, *step);
+    if (step == ProtocolStep::fetch_in_flight && health_.is_controller(fact.from))
+        return report_other_message(occurrence, ProtocolStep::metadata_in_flight);
     const bool is_request = fact.kind == trace::Kind::request;
     const Name broker = is_request ? fact.to : fact.from;
     const Name client = is_request ? fact.from : fact.to;
@@ -208,6 +227,7 @@ void StepFinder::on(const Event& event, const trace::BatchSent& fact) {
     producers_[fact.partition] = event.node;
     last_written_[fact.to] = fact.partition;
     last_produced_ = fact.partition;
+    last_topics_[event.node] = fact.partition.topic;
 }
 
 void StepFinder::on(const Event& event, const trace::BatchAppended& fact) {

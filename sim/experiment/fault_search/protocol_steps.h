@@ -18,7 +18,7 @@
 namespace brokerscope::sim {
 
 /// The steps at which the most state is at risk come first; those of transactions follow the rest,
-/// and then those between two actions of an application.
+/// then those between two actions of an application, and last the other messages.
 enum class ProtocolStep : std::uint8_t {
     acknowledged_on_leader_only,
     acknowledged_not_replicated,
@@ -63,6 +63,8 @@ enum class ProtocolStep : std::uint8_t {
     call_made,
     record_parked,
     send_failed,
+    metadata_in_flight,
+    request_in_flight,
 };
 inline constexpr auto protocol_step_names = std::to_array<std::string_view>({
     "acknowledged-on-leader-only",
@@ -108,9 +110,11 @@ inline constexpr auto protocol_step_names = std::to_array<std::string_view>({
     "call-made",
     "record-parked",
     "send-failed",
+    "metadata-in-flight",
+    "request-in-flight",
 });
 static_assert(protocol_step_names.size() ==
-              static_cast<std::size_t>(ProtocolStep::send_failed) + 1);
+              static_cast<std::size_t>(ProtocolStep::request_in_flight) + 1);
 
 constexpr std::string_view to_string(ProtocolStep step) {
     return protocol_step_names[static_cast<std::size_t>(step)];
@@ -127,9 +131,14 @@ constexpr bool follows_from_faults(ProtocolStep step) {
            (step >= ProtocolStep::isr_shrunk && step <= ProtocolStep::isr_restored);
 }
 
+/// Whether it is a message of no other step. Only faults on that message are aimed at it.
+constexpr bool is_other_message(ProtocolStep step) {
+    return step >= ProtocolStep::metadata_in_flight;
+}
+
 /// Whether the step is between two actions of an application. No broker takes part in it.
 constexpr bool is_in_application(ProtocolStep step) {
-    return step >= ProtocolStep::committing_not_processed;
+    return step >= ProtocolStep::committing_not_processed && !is_other_message(step);
 }
 
 /// The conditions of a `when` trigger. Empty fields are not part of it.
@@ -152,6 +161,7 @@ struct StepOccurrence {
     core::trace::Name broker;
     core::trace::Name client;          ///< empty: none
     core::trace::Partition partition;  ///< empty: none
+    core::trace::Name topic;           ///< empty unless the step is certain to concern it
 
     bool is_message() const { return filter.to != core::trace::Name{}; }
     /// The value of `when` that fires at this occurrence.
@@ -207,6 +217,7 @@ private:
     StepOccurrence count_on(const Event& event, Partition partition);
     void report(StepOccurrence occurrence, ProtocolStep step, Name broker, Name client = {});
     void report_in_application(StepOccurrence occurrence, ProtocolStep step, Name client);
+    void report_other_message(StepOccurrence occurrence, ProtocolStep step);
     Name leader_of(Partition partition) const;
     Name coordinator_or_leader(Name client, Partition partition) const;
     bool is_declared(Partition partition) const;
@@ -220,6 +231,7 @@ private:
     std::map<StepFilter, std::int64_t> matches_;
     std::map<Name, Partition> last_written_;  ///< by leader
     Partition last_produced_;
+    std::map<Name, Name> last_topics_;  ///< by producer
     std::map<Partition, Name> producers_;
     std::map<Name, Name> coordinators_;              ///< by consumer
     std::map<Name, Name> transaction_coordinators_;  ///< by producer

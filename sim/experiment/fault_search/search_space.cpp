@@ -1,6 +1,9 @@
 #include "sim/experiment/fault_search/search_space.h"
 
 #include "core/base/assert.h"
+#include "sim/experiment/fault_search/aimed_attempt.h"
+#include "sim/experiment/fault_search/storm.h"
+#include "sim/experiment/sweep/sweep.h"
 #include "sim/platform/crew.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/load.h"
@@ -14,8 +17,6 @@
 #include <sstream>
 
 namespace brokerscope::sim {
-
-namespace trace = core::trace;
 
 namespace {
 
@@ -32,14 +33,22 @@ std::string text_without_faults(scenario::Scenario scenario,
     return to_yaml(scenario);
 }
 
-StepSurvey empty_survey(std::size_t kinds) {
-    StepSurvey survey;
-    survey.fill(std::vector<std::int64_t>(kinds));
-    return survey;
+/// 1 if the scenario meets its expectations as it is, and the number of its inputs.
+std::string outcome_in_worker(const scenario::Scenario& scenario) {
+    Run run(scenario, {.record = false});
+    run.finish();
+    return fmt::format("{} {}", is_failure(outcome_of(run).fate) ? 0 : 1, run.inputs());
 }
 
-std::string entry_of(const AddedFault& fault) {
-    return fmt::format("{{when: {}, {}}}", fault.trigger, fault.action);
+/// The column of the coverage table.
+std::string_view column_of(const FaultKind& kind) {
+    using Act = FaultKind::Act;
+    if (kind.act == Act::power_loss) return "power-off";
+    if (kind.act == Act::pause) return "pause";
+    if (kind.act == Act::crash || kind.act == Act::shutdown) return "crash";
+    if (kind.model == scenario::FaultModel::errors) return "error";
+    if (kind.target == FaultKind::Target::message) return "drop";
+    return kind.act < Act::lose ? "isolate" : "move";
 }
 
 scenario::Scenario load_searched(const std::string& text, std::uint64_t seed) {
@@ -50,192 +59,19 @@ scenario::Scenario load_searched(const std::string& text, std::uint64_t seed) {
 
 }  // namespace
 
-/// One run with the faults placed so far, which looks for the place of the next. Most faults can
-/// join the run there. The others need a new attempt.
-class SearchSpace::Attempt final : public trace::EventSink {
-public:
-    /// The faults of `plan` before `planned` are in `placed`. With `may_add`, both grow. `survey`
-    /// may be null.
-    Attempt(Run& run, const FaultPlans& plans, const FaultPlan& plan, std::size_t& planned,
-            std::vector<AddedFault>& placed, StepSurvey* survey, bool may_add)
-        : run_(run),
-          plans_(plans),
-          plan_(plan),
-          planned_(planned),
-          placed_(placed),
-          survey_(survey),
-          may_add_(may_add),
-          first_added_(run.scenario().faults.size() - placed.size()),
-          limit_(run.scenario(), run.world().names()),
-          context_{run.scenario(), run.world().names(), limit_},
-          steps_(run.scenario(), run.world().names(), limit_.health(),
-                 [this](const StepOccurrence& occurrence) { on_step(occurrence); }) {
-        look_for_next();
-        run_.world().subscribe(*this);
-    }
-    ~Attempt() override { run_.world().unsubscribe(*this); }
-    Attempt(const Attempt&) = delete;
-    Attempt& operator=(const Attempt&) = delete;
-
-    void on_event(const trace::Event& event) override {
-        limit_.on_event(event);
-        if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) {
-            if (on_time_ < placed_.size() && event.cause == placed_[on_time_].event &&
-                static_cast<std::size_t>(fired->fault) == first_added_ + on_time_)
-                ++on_time_;
-        }
-        if (next_ != nullptr || survey_ != nullptr) steps_.on_event(event);
-        if (may_add_ && is_decided()) add_here(event);
-        if (next_ != nullptr && next_->releases) follow_held_request(event);
-        if (!std::holds_alternative<trace::ApplicationStopped>(event.payload)) return;
-        if (const scenario::Client* client = client_named(event.node);
-            client != nullptr && !client->restart_after)
-            stopped_.insert(client->family);
-    }
-
-    const std::set<std::string>& stopped() const { return stopped_; }
-
-    /// The next fault has its place, so the rest of this run is not needed.
-    bool is_decided() const { return next_ != nullptr && suitable_ > next_->skipped; }
-
-    std::optional<AddedFault> next_fault() const {
-        if (at_step_ || elsewhere_.empty()) return at_step_;
-        const auto choice = static_cast<std::ptrdiff_t>(next_->details.pick % elsewhere_.size());
-        return std::next(elsewhere_.begin(), choice)->second;
-    }
-
-    /// How many of the placed faults, from the first, fired at their step, had an effect and kept
-    /// the limits. Pre: the run is over.
-    std::size_t valid_faults() const {
-        std::size_t valid = on_time_;
-        for (std::size_t i = 0; i < valid; ++i)
-            if (run_.faults()[first_added_ + i].vacuous()) valid = i;
-        for (const std::int32_t fault : limit_.breaches())
-            if (static_cast<std::size_t>(fault) >= first_added_)
-                valid = std::min(valid, static_cast<std::size_t>(fault) - first_added_);
-        return valid;
-    }
-
-private:
-    void look_for_next() {
-        next_ = planned_ < plan_.size() ? &plan_[planned_] : nullptr;
-        ASSERT(next_ == nullptr || !next_->releases || !placed_.empty());
-        if (!plan_.empty()) client_ = plan_[std::min(planned_, plan_.size() - 1)].client;
-        suitable_ = 0;
-        at_step_.reset();
-        elsewhere_.clear();
-    }
-
-    void add_here(const trace::Event& event) {
-        const auto is_released = [](const AddedFault& one) { return one.released_at.has_value(); };
-        // A new member needs a node, and a release changes an earlier fault or may share its event.
-        if (!at_step_ || at_step_->event != event.id || next_->releases ||
-            plans_.kinds()[next_->kind].act == FaultKind::Act::join ||
-            std::ranges::any_of(placed_, is_released))
-            return;
-        const auto fault = scenario::load_fault(entry_of(*at_step_), run_.scenario());
-        ASSERT(fault.has_value(), "the search has written an invalid fault");
-        run_.add_triggered(*fault, event);
-        placed_.push_back(*std::move(at_step_));
-        ++planned_;
-        look_for_next();
-    }
-
-    const scenario::Client* client_named(trace::Name node) const {
-        return run_.scenario().client(context_.names.text(node));
-    }
-
-    void follow_held_request(const trace::Event& event) {
-        if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
-            if (event.id != placed_.back().event) return;
-            held_on_ = sent->connection;
-            matches_when_held_ = steps_.matches();
-        } else if (const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload)) {
-            is_abandoned_ = is_abandoned_ || held_on_ == closed->connection;
-        }
-    }
-
-    /// The last fault, ending at this step. Nothing overtakes a request on its own connection, so
-    /// only the steps after that has closed are of interest.
-    std::optional<AddedFault> released_at(StepOccurrence occurrence) {
-        if (!is_abandoned_) return std::nullopt;
-        occurrence.nth -= matches_when_held_[occurrence.filter];  // `until` counts from the firing
-        ASSERT(occurrence.nth > 0, "a request is released before it is held");
-        AddedFault fault = placed_.back();
-        fault.action += ", until: " + occurrence.trigger(context_.names);
-        fault.released_at = occurrence.step;
-        return fault;
-    }
-
-    std::optional<AddedFault> fault_at(const StepOccurrence& occurrence) const {
-        auto action = action_at(occurrence, plans_.kinds()[next_->kind], next_->details, context_);
-        if (!action) return std::nullopt;
-        return AddedFault{next_->kind, occurrence.step, occurrence.event,
-                          occurrence.trigger(context_.names), std::move(*action)};
-    }
-
-    void on_step(const StepOccurrence& occurrence) {
-        if (on_time_ < placed_.size() || is_decided()) return;
-        if (!client_.empty()) {
-            const scenario::Client* client = client_named(occurrence.client);
-            if (client == nullptr || client->family != client_) return;
-        }
-        if (next_ == nullptr) return add_to_survey(occurrence);
-        if (next_->waits_for_recovery && !limit_.health().is_healthy()) return;
-        const bool is_wanted = occurrence.step == next_->step;
-        if (!is_wanted && (!next_->takes_any_step || elsewhere_.contains(occurrence.step))) return;
-        auto fault = next_->releases ? released_at(occurrence) : fault_at(occurrence);
-        if (!fault) return;
-        if (is_wanted) {
-            at_step_ = std::move(fault);
-            ++suitable_;
-        } else {
-            elsewhere_.emplace(occurrence.step, std::move(*fault));
-        }
-    }
-
-    void add_to_survey(const StepOccurrence& occurrence) {
-        std::vector<std::int64_t>& counts = (*survey_)[static_cast<std::size_t>(occurrence.step)];
-        for (std::size_t kind = 0; kind < counts.size(); ++kind)
-            if (action_at(occurrence, plans_.kinds()[kind], {}, context_)) ++counts[kind];
-    }
-
-    Run& run_;
-    const FaultPlans& plans_;
-    const FaultPlan& plan_;
-    std::size_t& planned_;
-    std::vector<AddedFault>& placed_;
-    const PlannedFault* next_ = nullptr;
-    StepSurvey* survey_;
-    bool may_add_;
-    std::string client_;  ///< only its steps count, unless it is empty
-    std::size_t first_added_;
-    FailureLimit limit_;
-    StepContext context_;
-    StepFinder steps_;
-    std::size_t on_time_ = 0;    ///< placed faults that have fired at their event
-    std::int64_t suitable_ = 0;  ///< occurrences of the next fault's step
-    std::optional<AddedFault> at_step_;
-    std::map<ProtocolStep, AddedFault> elsewhere_;  ///< at the first occurrence of other steps
-    std::set<std::string> stopped_;
-    std::optional<trace::LinkId> held_on_;
-    bool is_abandoned_ = false;  ///< the connection of the held request has closed
-    std::map<StepFilter, std::int64_t> matches_when_held_;
-};
-
-SearchSpace::SearchSpace(scenario::Scenario scenario)
+SearchSpace::SearchSpace(scenario::Scenario scenario, SearchPhases phases)
     : scenario_(std::move(scenario)),
       text_(text_without_faults(scenario_, {})),
-      plans_(scenario_, scenario_.fault_models) {}
+      plans_(scenario_, phases) {}
 
-std::string SearchSpace::text_with(const std::vector<AddedFault>& faults,
-                                   const std::set<std::string>& supervised) const {
-    std::string text = supervised.empty() ? text_ : text_without_faults(scenario_, supervised);
+std::string SearchSpace::with_faults(std::string start,
+                                     const std::vector<AddedFault>& faults) const {
+    std::string text = std::move(start);
     if (scenario_.faults.empty() && faults.empty()) return text;
     text += "faults:\n";
     for (const scenario::Fault& fault : scenario_.faults)
         text += fmt::format("  - {}\n", to_yaml(fault));
-    for (const AddedFault& fault : faults) text += fmt::format("  - {}\n", entry_of(fault));
+    for (const AddedFault& fault : faults) text += fmt::format("  - {}\n", fault.entry());
     return text;
 }
 
@@ -244,7 +80,9 @@ SearchRun SearchSpace::execute(const FaultPlan& plan, std::uint64_t seed, StepSu
     SearchRun searched;
     std::set<std::string> supervised;
     for (std::size_t planned = 0;;) {
-        const std::string text = text_with(searched.faults, supervised);
+        const std::string text =
+            with_faults(supervised.empty() ? text_ : text_without_faults(scenario_, supervised),
+                        searched.faults);
         if (before && !before(text)) return {};
         scenario::Scenario whole =
             searched.faults.empty() && supervised.empty() ? read_back_ : load_searched(text, seed);
@@ -268,7 +106,7 @@ SearchRun SearchSpace::execute(const FaultPlan& plan, std::uint64_t seed, StepSu
             continue;
         }
         searched.stopped = attempt.stopped();
-        if (auto fault = attempt.next_fault()) {
+        if (std::optional<AddedFault> fault = attempt.next_fault()) {
             if (fault->released_at) searched.faults.pop_back();
             searched.faults.push_back(std::move(*fault));
             ++planned;
@@ -282,81 +120,155 @@ SearchRun SearchSpace::execute(const FaultPlan& plan, std::uint64_t seed, StepSu
     }
 }
 
-SearchRun SearchSpace::run(std::uint64_t seed) const {
-    return execute(plans_.plan(seed), seed, nullptr, {});
+/// If a fault of the scenario hits another broker during an added one, the storm starts over
+/// without that one, and stays calm until then.
+SearchRun SearchSpace::run_storm(std::uint64_t seed, const BeforeAttempt& before) const {
+    SearchRun searched{.is_storm = true};
+    Storm::Period period{core::Instant{0}, Storm::end_for(scenario_)};
+    const auto may_go_on = [&] {
+        return !before || before(with_faults(storm_text_, searched.faults));
+    };
+    while (may_go_on()) {
+        scenario::Scenario whole =
+            searched.faults.empty()
+                ? storm_scenario_
+                : load_searched(with_faults(storm_text_, searched.faults), seed);
+        whole.seed = seed;
+        searched.run = std::make_unique<Run>(std::move(whole), RunOptions{.record = false});
+        Storm storm(*searched.run, plans_.aimed(), period, searched.faults, may_go_on);
+        while (searched.run->inputs() < inputs_max_ && storm.step()) {
+        }
+        const std::optional<std::size_t> breach = storm.breach();
+        if (storm.was_stopped() || !breach) break;
+        searched.faults.resize(*breach);
+        period.from = std::max(period.from, searched.run->now() + core::nanoseconds(1));
+    }
+    return searched;
 }
 
-FaultsTried SearchSpace::tried_in(const SearchRun& searched) const {
-    FaultsTried tried{.runs = 1, .runs_with_faults = searched.faults.empty() ? 0u : 1u};
-    for (const AddedFault& fault : searched.faults) {
+SearchRun SearchSpace::run(std::uint64_t seed, const BeforeAttempt& before) const {
+    const std::optional<FaultPlan> plan = plans_.plan(seed);
+    if (!plan) return run_storm(seed, before);
+    return execute(*plan, plans_.phases() == SearchPhases::exhaustive ? scenario_.seed : seed,
+                   nullptr, before);
+}
+
+SearchRun SearchSpace::run(std::uint64_t seed) const { return run(seed, {}); }
+
+FaultsTried SearchSpace::tried_in(const SearchRun& searched, std::uint64_t seed,
+                                  bool has_failed) const {
+    FaultsTried tried{.runs = 1};
+    const std::vector<FaultRow>& rows = searched.run->faults();
+    const std::size_t first = rows.size() - searched.faults.size();
+    for (std::size_t i = 0; i < searched.faults.size(); ++i) {
+        if (rows[first + i].vacuous()) continue;
+        const AddedFault& fault = searched.faults[i];
         const FaultKind& kind = plans_.kinds()[fault.kind];
+        tried.runs_with_faults = 1;
         ++tried.by_model[std::string(to_string(kind.model))];
         ++tried.by_kind[kind.name()];
-        ++tried.by_step[std::string(to_string(fault.step))];
+        if (searched.is_storm) ++tried.storm_faults;
+        if (fault.place) ++tried.by_step[std::string(to_string(fault.place->step))];
+        if (!searched.is_storm && i + 1 < searched.faults.size()) continue;
+        CoverageCell cell{.faults = std::string(searched.is_storm ? "storms" : column_of(kind))};
+        if (fault.place)
+            cell = {fault.place->topic, fault.place->client,
+                    std::string(to_string(fault.place->step)), cell.faults};
+        tried.cells[cell] = {
+            .runs = 1, .failed = has_failed ? 1U : 0U, .first_failed = has_failed ? seed : 0};
     }
+    if (searched.is_storm)
+        tried.storms = tried.runs_with_faults;
+    else if (plans_.phases() == SearchPhases::exhaustive)
+        tried.single_faults = seed - 1 < plans_.single_faults() ? 1 : 0;
+    else if (!searched.faults.empty())
+        (plans_.plan(seed).value_or(FaultPlan{}).size() == 1 ? tried.single_faults
+                                                             : tried.sequences) = 1;
     return tried;
 }
 
 std::string SearchSpace::survey_in_worker(const FaultPlan& plan) const {
-    StepSurvey survey = empty_survey(plans_.kinds().size());
-    const SearchRun searched = execute(plan, survey_seed, &survey, {});
+    StepSurvey survey;
+    const SearchRun searched = execute(plan, scenario_.seed, &survey, {});
     if (!searched.run->boot_error().empty())
         return fmt::format("{}the cluster was not up by time 0: {}", survey_error,
                            searched.run->boot_error());
-    if (searched.faults.size() < plan.size()) survey = empty_survey(plans_.kinds().size());
-    std::string text = std::to_string(searched.run->inputs());
-    for (const std::vector<std::int64_t>& counts : survey)
-        for (const std::int64_t count : counts) text += fmt::format(" {}", count);
+    if (searched.faults.size() < plan.size()) survey.clear();
+    std::string text = fmt::format("{} {}", searched.run->inputs(), to_words(survey));
     for (const std::string& client : searched.stopped) text += ' ' + client;
     return text;
 }
 
+/// Over a hundred faults, most applications stop at some time, so all get a supervisor.
+void SearchSpace::prepare_storms(bool spreads_traffic) {
+    std::set<std::string> supervised;
+    for (const scenario::Client& client : scenario_.clients)
+        if (!client.restart_after && !stopping_anyway_.contains(client.family))
+            supervised.insert(client.family);
+    const scenario::Scenario start =
+        spreads_traffic ? Storm::with_spread_traffic(scenario_) : scenario_;
+    if (start.clients != scenario_.clients) spread_until_ = Storm::end_for(scenario_);
+    storm_text_ = text_without_faults(start, supervised);
+    storm_scenario_ = load_searched(with_faults(storm_text_, {}), scenario_.seed);
+}
+
 std::expected<SearchSpace, std::string> SearchSpace::survey(
     scenario::Scenario scenario, std::vector<scenario::FaultModel> models, int workers,
-    const std::function<bool()>& go_on) {
+    const std::function<bool()>& go_on, SearchPhases phases) {
     if (std::ranges::any_of(scenario.clients, &scenario::Client::is_real))
         return std::unexpected("the scenario needs real clients, which only `serve` can connect");
     std::ranges::sort(models);
     models.erase(std::ranges::unique(models).begin(), models.end());
     scenario.fault_models = std::move(models);
-    scenario.seed = survey_seed;
-    SearchSpace space(std::move(scenario));
+    if (phases != SearchPhases::exhaustive) scenario.seed = survey_seed;
+    SearchSpace space(std::move(scenario), phases);
+    const bool has_storms = phases == SearchPhases::all || phases == SearchPhases::storms;
     // The scenario must stay within the limits of a file when faults are added.
-    const AddedFault filler{.trigger = "{isr.expanded: {}}", .action = "do: {heal: all}"};
+    const AddedFault filler{.trigger = "at: 1s", .action = "do: {heal: all}"};
     if (const auto full = scenario::load(
-            space.text_with(std::vector(FaultPlans::faults_max, filler)), "the scenario");
+            space.with_faults(space.text_, std::vector(has_storms ? Storm::faults_max : 2, filler)),
+            "the scenario");
         !full)
         return std::unexpected("no faults can be added: " + full.error().lines().front());
+    space.read_back_ = load_searched(space.with_faults(space.text_, {}), space.scenario_.seed);
 
-    space.read_back_ = load_searched(space.text_with({}), survey_seed);
     const std::vector<FaultPlan> plans = space.plans_.survey_plans();
     // A survey that crashes stays empty. The runs of the search then report the crash.
-    std::vector<StepSurvey> surveys(plans.size(), empty_survey(space.plans_.kinds().size()));
+    std::vector<StepSurvey> surveys(plans.size());
     std::uint64_t inputs_most = 0;
-    std::set<std::string> stopping;
+    // Slower traffic must not fail the scenario by itself, as it can with a short retention.
+    bool may_spread = false;
     std::string error;
+    const auto note = [&](const PieceDone& done) {
+        std::istringstream in(done.text);
+        std::uint64_t inputs = 0;
+        if (done.piece == plans.size()) in >> may_spread;
+        in >> inputs;
+        inputs_most = std::max(inputs_most, inputs);
+        if (done.piece < plans.size())
+            surveys[done.piece] = read_survey(in, space.plans_.kinds().size());
+        for (std::string client; done.piece == 0 && in >> client;)
+            space.stopping_anyway_.insert(client);
+    };
     do_apart(
-        plans.size(), workers,
-        [&](std::uint64_t piece) { return space.survey_in_worker(plans[piece]); },
+        plans.size() + (has_storms ? 1 : 0), workers,
+        [&](std::uint64_t piece) {
+            return piece < plans.size()
+                       ? space.survey_in_worker(plans[piece])
+                       : outcome_in_worker(Storm::with_spread_traffic(space.read_back_));
+        },
         [&](const PieceDone* done) {
-            if (done != nullptr && !done->died && done->text.starts_with(survey_error)) {
+            if (done != nullptr && !done->died && done->text.starts_with(survey_error))
                 error = done->text.substr(1);
-            } else if (done != nullptr && !done->died) {
-                std::istringstream in(done->text);
-                std::uint64_t inputs = 0;
-                in >> inputs;
-                inputs_most = std::max(inputs_most, inputs);
-                for (std::vector<std::int64_t>& counts : surveys[done->piece])
-                    for (std::int64_t& count : counts) in >> count;
-                for (std::string client; done->piece == 0 && in >> client;) stopping.insert(client);
-            }
+            else if (done != nullptr && !done->died)
+                note(*done);
             if (go_on && !go_on()) error = "interrupted";
             return error.empty();
         });
     if (!error.empty()) return std::unexpected(error);
     space.plans_.aim(surveys);
-    space.stopping_anyway_ = std::move(stopping);
-    space.inputs_max_ = inputs_most * 100 + 20'000'000;
+    space.inputs_max_ = (inputs_most * 100) + 20'000'000;
+    if (has_storms) space.prepare_storms(may_spread);
     return space;
 }
 
@@ -369,11 +281,17 @@ std::expected<scenario::Scenario, std::string> SearchSpace::scenario_of(
         const auto work = [&](std::uint64_t) {
             std::string text;
             std::size_t attempts = 0;
-            execute(plans_.plan(seed), seed, nullptr, [&](const std::string& attempted) {
+            SearchRun searched = run(seed, [&](const std::string& attempted) {
                 text = attempted;
                 return ++attempts < wanted;
             });
-            return text;
+            if (!searched.is_storm || attempts >= wanted ||
+                searched.run->report().verdict != RunVerdict::vacuous)
+                return text;
+            // The storm has passed, but `run` would reject its faults that had no effect.
+            auto row = searched.run->faults().end() - std::ssize(searched.faults);
+            std::erase_if(searched.faults, [&](const AddedFault&) { return (row++)->vacuous(); });
+            return with_faults(storm_text_, searched.faults);
         };
         do_apart(1, 1, work, [&](const PieceDone* done) {
             if (done != nullptr && !done->died) result = done->text;
@@ -384,11 +302,14 @@ std::expected<scenario::Scenario, std::string> SearchSpace::scenario_of(
     };
     std::string text = text_of_attempt(SIZE_MAX);
     // After a crash: the last attempt that can be reached is the one that crashes.
-    for (std::size_t wanted = (3 * FaultPlans::faults_max) + scenario_.clients.size() + 1;
-         text.empty() && wanted > 0 && !is_interrupted; --wanted)
-        text = text_of_attempt(wanted);
-    if (text.empty()) return std::unexpected("interrupted");
-    return load_searched(text, seed);
+    for (std::size_t reached = 0, step = text.empty() ? 4096 : 0; step > 0 && !is_interrupted;
+         step /= 2)
+        if (std::string later = text_of_attempt(reached + step); !later.empty()) {
+            text = std::move(later);
+            reached += step;
+        }
+    if (text.empty() || is_interrupted) return std::unexpected("interrupted");
+    return load_searched(text, plans_.phases() == SearchPhases::exhaustive ? scenario_.seed : seed);
 }
 
 }  // namespace brokerscope::sim

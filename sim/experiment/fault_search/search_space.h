@@ -5,8 +5,10 @@
 // the next one's step occurs; that fault is written down with a trigger on this very event, and the
 // run starts over. Runs are deterministic, so each reaches the same event again. The last run is
 // therefore exactly what `brokerscope run` does with the resulting file. The release of a
-// held request, and the supervisor of an application that exits, are added in the same way.
+// held request, and the supervisor of an application that exits, are added in the same way. For
+// the other seeds, see storm.h.
 
+#include "sim/experiment/fault_search/added_fault.h"
 #include "sim/experiment/fault_search/fault_plans.h"
 #include "sim/experiment/sweep/faults_tried.h"
 #include "sim/run/run.h"
@@ -23,22 +25,14 @@
 
 namespace brokerscope::sim {
 
-struct AddedFault {
-    std::size_t kind = 0;  ///< an index into `FaultPlans::kinds()`
-    ProtocolStep step = ProtocolStep::heartbeat;
-    core::trace::EventId event;  ///< that triggers it
-    std::string trigger;
-    std::string action;
-    std::optional<ProtocolStep> released_at = {};  ///< of a held request
-};
-
 struct SearchRun {
     /// Has ended, unless it exceeded its limit of inputs. Its scenario has the added faults last.
     std::unique_ptr<Run> run;
-    /// Each of them had an effect, within the limits of the models.
+    /// They keep the limits of the models. Unless it is a storm, each had an effect.
     std::vector<AddedFault> faults;
     std::set<std::string> stopped =
         {};  ///< clients without a supervisor that stopped with an error
+    bool is_storm = false;
 };
 
 class SearchSpace {
@@ -48,7 +42,8 @@ public:
     static std::expected<SearchSpace, std::string> survey(scenario::Scenario scenario,
                                                           std::vector<scenario::FaultModel> models,
                                                           int workers,
-                                                          const std::function<bool()>& go_on);
+                                                          const std::function<bool()>& go_on,
+                                                          SearchPhases phases = SearchPhases::all);
 
     /// Without added faults, and with the models as `fault_models`.
     const scenario::Scenario& scenario() const { return scenario_; }
@@ -56,7 +51,9 @@ public:
 
     /// Runs in this process.
     SearchRun run(std::uint64_t seed) const;
-    FaultsTried tried_in(const SearchRun& searched) const;
+    FaultsTried tried_in(const SearchRun& searched, std::uint64_t seed, bool has_failed) const;
+    /// Until when storms spread the scenario's records; nothing if they leave them as they are.
+    std::optional<core::Instant> spread_until() const { return spread_until_; }
     /// The scenario that `run(seed)` ends with, or crashes on. It runs in a worker process. Fails
     /// only if `go_on` returns false.
     std::expected<scenario::Scenario, std::string> scenario_of(
@@ -67,10 +64,12 @@ private:
     /// Called with the scenario of each attempt before it runs; false ends `execute` without a run.
     using BeforeAttempt = std::function<bool(const std::string&)>;
 
-    explicit SearchSpace(scenario::Scenario scenario);
-    /// The clients in `supervised` are restarted when they stop.
-    std::string text_with(const std::vector<AddedFault>& faults,
-                          const std::set<std::string>& supervised = {}) const;
+    SearchSpace(scenario::Scenario scenario, SearchPhases phases);
+    /// `start` is a scenario's text without any faults.
+    std::string with_faults(std::string start, const std::vector<AddedFault>& faults) const;
+    SearchRun run(std::uint64_t seed, const BeforeAttempt& before) const;
+    SearchRun run_storm(std::uint64_t seed, const BeforeAttempt& before) const;
+    void prepare_storms(bool spreads_traffic);
     /// `survey`, if not null, receives the steps that occur after the plan's last fault.
     SearchRun execute(const FaultPlan& plan, std::uint64_t seed, StepSurvey* survey,
                       const BeforeAttempt& before) const;
@@ -78,7 +77,11 @@ private:
 
     scenario::Scenario scenario_;
     std::string text_;              ///< the scenario without any faults
-    scenario::Scenario read_back_;  ///< `text_with({})`, loaded once
+    scenario::Scenario read_back_;  ///< with only its own faults, loaded once
+    /// The same two for storms.
+    std::string storm_text_;
+    scenario::Scenario storm_scenario_;
+    std::optional<core::Instant> spread_until_;
     FaultPlans plans_;
     /// Clients that stop even without added faults. The scenario decides what becomes of them.
     std::set<std::string> stopping_anyway_;

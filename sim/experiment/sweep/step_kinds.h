@@ -40,6 +40,7 @@ inline constexpr auto kinds_of_step = std::to_array<KindOfStep>({
      "transaction-ending end-in-flight decided-without-markers marker-in-flight "
      "end-response-in-flight transaction-ended"},
     {"recovery", "恢复", "isr-shrunk leader-elected log-recovered log-truncated isr-restored"},
+    {"other messages", "其他消息", "metadata-in-flight request-in-flight"},
     {"idle", "空闲", "heartbeat"},
 });
 

@@ -104,11 +104,12 @@ SweepCoverage coverage_of(const Report& report) {
             check.guaranteed = 1;
     };
     for (const std::string& state : report.rare_states) coverage.rare_states[state] = 1;
-    for (const CheckRow& row : report.checks) count(row.name, row.promise.given, row.status);
+    for (const CheckRow& row : report.checks)
+        count(row.name, row.promise.given && row.configured.given, row.status);
     for (const InvariantRow& row : report.invariants) count(row.name, !row.allowed, row.status);
     for (const CheckRow& row : report.checks) {
-        if (row.promise.given) continue;
-        if (row.status == Status::violated && row.holds && row.is_asked)
+        if (row.promise.given && row.configured.given) continue;
+        if (!row.promise.given && row.status == Status::violated && row.holds && row.is_asked)
             coverage.allowed.try_emplace(row.name,
                                          RunsWithReason{1, report.seed, row.promise.because});
         const Promise& reason = row.configured.given ? row.promise : row.configured;

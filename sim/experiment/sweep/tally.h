@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <expected>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -112,6 +113,12 @@ struct FaultSearchPlan {
     std::vector<std::string> models;  ///< empty: the sweep adds no faults
     std::uint64_t aimed_seeds = 0;    ///< seeds 1 to this try each kind of fault at each step
     std::vector<std::string> steps;   ///< that those seeds aim at
+    std::uint64_t default_seeds = 0;
+    /// What is possible in the run without faults; 0 in the results of earlier releases.
+    std::uint64_t single_faults = 0, protocol_steps = 0;
+    std::int64_t spread_seconds = 0;  ///< over which storms send the records; 0: as written
+    std::optional<std::uint64_t> exhaustive_seed = {};
+    std::vector<std::string> expected = {};  ///< the names of guarantees and checks
     friend bool operator==(const FaultSearchPlan&, const FaultSearchPlan&) = default;
 };
 

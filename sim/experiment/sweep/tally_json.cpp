@@ -1,5 +1,6 @@
 // The file of a sweep: one JSON object. Key order is the order of this file.
 
+#include "sim/experiment/sweep/search_coverage.h"
 #include "sim/experiment/sweep/tally.h"
 #include "sim/session/version.h"
 
@@ -7,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <span>
 
 namespace brokerscope::sim {
 
@@ -16,6 +18,14 @@ using Json = nlohmann::ordered_json;
 
 constexpr std::array reason_tables{std::pair("allowed", &SweepCoverage::allowed),
                                    std::pair("unguaranteed", &SweepCoverage::unguaranteed)};
+
+constexpr std::array plan_counts{std::pair("default_seeds", &FaultSearchPlan::default_seeds),
+                                 std::pair("possible_faults", &FaultSearchPlan::single_faults),
+                                 std::pair("protocol_steps", &FaultSearchPlan::protocol_steps)};
+constexpr std::array phase_counts{std::pair("single_faults", &FaultsTried::single_faults),
+                                  std::pair("sequences", &FaultsTried::sequences),
+                                  std::pair("storms", &FaultsTried::storms),
+                                  std::pair("storm_faults", &FaultsTried::storm_faults)};
 
 Json json_of(const SweepCoverage& coverage) {
     Json checks = Json::object();
@@ -52,14 +62,51 @@ SweepCoverage coverage_from(const Json& json) {
 }
 
 Json json_of(const FaultSearchPlan& search, const FaultsTried& tried) {
-    return {{"models", search.models},
-            {"aimed_seeds", search.aimed_seeds},
-            {"steps", search.steps},
-            {"runs", tried.runs},
-            {"runs_with_faults", tried.runs_with_faults},
-            {"by_model", tried.by_model},
-            {"by_kind", tried.by_kind},
-            {"by_step", tried.by_step}};
+    Json json{{"models", search.models},
+              {"aimed_seeds", search.aimed_seeds},
+              {"steps", search.steps},
+              {"runs", tried.runs},
+              {"runs_with_faults", tried.runs_with_faults},
+              {"by_model", tried.by_model},
+              {"by_kind", tried.by_kind},
+              {"by_step", tried.by_step}};
+    if (search.default_seeds == 0) return json;
+    for (const auto& [key, count] : plan_counts) json[key] = search.*count;
+    for (const auto& [key, count] : phase_counts) json[key] = tried.*count;
+    json["spread_seconds"] = search.spread_seconds;
+    json["expected"] = search.expected;
+    if (search.exhaustive_seed) json["exhaustive_seed"] = *search.exhaustive_seed;
+    json["cells"] = Json::array();
+    for (const auto& [cell, own] : tried.cells) {
+        json["cells"].push_back({{"topic", cell.topic},
+                                 {"client", cell.client},
+                                 {"step", cell.step},
+                                 {"faults", cell.faults},
+                                 {"runs", own.runs},
+                                 {"failed", own.failed}});
+        if (own.failed > 0) json["cells"].back()["first_failed"] = own.first_failed;
+    }
+    return json;
+}
+
+/// Adds the sums of the fault searches among `scenarios`, if there are any.
+void add_search_coverage(std::span<const ScenarioTally> scenarios, Json& json) {
+    FaultsTried tried;
+    std::uint64_t possible = 0, singles = 0;
+    bool has_search = false;
+    for (const ScenarioTally& one : scenarios) {
+        has_search = has_search || one.search.default_seeds > 0;
+        tried.add(one.coverage.tried);
+        possible += one.search.single_faults;
+        singles += single_faults_tried(one);
+    }
+    if (!has_search) return;
+    Json& coverage = json["coverage"];
+    coverage["single_faults"] = {{"possible", possible}, {"tried", singles}};
+    coverage["sequences"] = tried.sequences;
+    coverage["storms"] = tried.storms;
+    coverage["faults"] = tried.faults();
+    coverage["never_tried"] = never_tried(tried);
 }
 
 void read_fault_search(const Json& json, FaultSearchPlan& search, FaultsTried& tried) {
@@ -71,6 +118,19 @@ void read_fault_search(const Json& json, FaultSearchPlan& search, FaultsTried& t
     json.at("by_model").get_to(tried.by_model);
     json.at("by_kind").get_to(tried.by_kind);
     json.at("by_step").get_to(tried.by_step);
+    if (!json.contains("cells")) return;  // before release 0.4.0
+    for (const auto& [key, count] : plan_counts) json.at(key).get_to(search.*count);
+    for (const auto& [key, count] : phase_counts) json.at(key).get_to(tried.*count);
+    json.at("spread_seconds").get_to(search.spread_seconds);
+    json.at("expected").get_to(search.expected);
+    if (json.contains("exhaustive_seed"))
+        search.exhaustive_seed = json.at("exhaustive_seed").get<std::uint64_t>();
+    for (const Json& cell : json.at("cells")) {
+        const auto text = [&](const char* key) { return cell.at(key).get<std::string>(); };
+        tried.cells[{text("topic"), text("client"), text("step"), text("faults")}] = {
+            cell.at("runs").get<std::uint64_t>(), cell.at("failed").get<std::uint64_t>(),
+            cell.value("first_failed", std::uint64_t{0})};
+    }
 }
 
 Json json_of(const ScenarioTally& tally, bool lacks_shards) {
@@ -101,6 +161,7 @@ Json json_of(const ScenarioTally& tally, bool lacks_shards) {
         if (!finding.saved.empty()) json["findings"].back()["saved"] = finding.saved;
     }
     json["coverage"] = json_of(tally.coverage);
+    add_search_coverage({&tally, 1}, json);
     if (!tally.search.models.empty())
         json["fault_search"] = json_of(tally.search, tally.coverage.tried);
     return json;
@@ -157,6 +218,7 @@ std::string to_json(const Tally& tally) {
     json["verdict"] = verdict_name(tally.verdict(), tally.lacks_shards());
     json["runs"] = tally.runs();
     json["failures"] = tally.failures();
+    add_search_coverage(tally.scenarios, json);
     json["scenarios"] = Json::array();
     for (const ScenarioTally& scenario : tally.scenarios)
         json["scenarios"].push_back(json_of(scenario, tally.lacks_shards(scenario)));

@@ -1,6 +1,7 @@
 #include "sim/experiment/sweep/tally.h"
 
 #include "core/base/printable.h"
+#include "sim/experiment/sweep/search_coverage.h"
 #include "sim/experiment/sweep/step_kinds.h"
 #include "sim/judge/metrics/rare_states.h"
 #include "sim/scenario/check_table.h"
@@ -123,12 +124,6 @@ std::string count_lines(const std::string& heading,
     return text + line;
 }
 
-std::uint64_t fault_count(const FaultsTried& tried) {
-    std::uint64_t faults = 0;
-    for (const auto& [kind, count] : tried.by_kind) faults += count;
-    return faults;
-}
-
 /// Kinds of step that never occurred are listed too: a pass says nothing about them.
 std::string describe_kinds_of_step(const FaultsTried& tried, SweepWords say) {
     std::vector<std::string> hit, missed;
@@ -145,16 +140,16 @@ std::string describe_kinds_of_step(const FaultsTried& tried, SweepWords say) {
                list(hit), list(missed));
 }
 
-/// What a fault search has tried, and what it has not.
-std::string describe_search(const ScenarioTally& tally, SweepWords say) {
+std::string describe_search_in_detail(const ScenarioTally& tally, SweepWords say) {
     const FaultsTried& tried = tally.coverage.tried;
     const FaultSearchPlan& search = tally.search;
     std::string text;
     if (tried.runs_with_faults > 0) {
         text = say("  Added {0} in {1} of {2}.\n", "  在 {2}中的 {1} 次里注入了 {0}。\n",
-                   say.faults(fault_count(tried)), tried.runs_with_faults, say.runs(tried.runs));
+                   say.faults(tried.faults()), tried.runs_with_faults, say.runs(tried.runs));
         text += count_lines(say("    by kind:", "    按类型："), tried.by_kind);
-        text += count_lines(say("    by step:", "    按步骤："), tried.by_step);
+        if (!tried.by_step.empty())
+            text += count_lines(say("    by step:", "    按步骤："), tried.by_step);
     }
     const auto list_untried = [&](const std::string& heading, std::vector<std::string> names,
                                   const std::map<std::string, std::uint64_t>& counts) {
@@ -162,14 +157,23 @@ std::string describe_search(const ScenarioTally& tally, SweepWords say) {
         if (!names.empty())
             text += heading + core::printable(fmt::format("{}", fmt::join(names, ", "))) + '\n';
     };
-    list_untried(say("  Models that added no fault: ", "  没有注入故障的模型："), search.models,
-                 tried.by_model);
     list_untried(say("  Steps without a fault: ", "  没有注入故障的步骤："), search.steps,
                  tried.by_step);
-    text += describe_kinds_of_step(tried, say);
-    if (search.aimed_seeds > 0 && !tally.seeds.missing({1, search.aimed_seeds}).empty())
-        text += say("  To try each kind of fault at each step, run seeds 1..{}.\n",
-                    "  要在每个步骤上尝试每种故障，请运行种子 1..{}。\n", search.aimed_seeds);
+    return text + describe_kinds_of_step(tried, say);
+}
+
+/// What a fault search has tried, and what it has not.
+std::string describe_search(const ScenarioTally& tally, bool verbose, SweepWords say) {
+    const FaultSearchPlan& search = tally.search;
+    // A result of an earlier release has only the details.
+    std::string text =
+        verbose || search.default_seeds == 0 ? describe_search_in_detail(tally, say) : "";
+    for (const std::string& sentence : coverage_sentences(tally, say.is_chinese ? "zh" : "en"))
+        text += "  " + core::printable(sentence) + '\n';
+    const std::uint64_t last = std::max(search.default_seeds, search.aimed_seeds);
+    if (last > 0 && !tally.seeds.missing({1, last}).empty())
+        text += say("  For the whole search, run seeds 1..{}.\n",
+                    "  要完成整个搜索，请运行种子 1..{}。\n", last);
     return text;
 }
 
@@ -233,7 +237,9 @@ std::string describe_unguaranteed(const Tally& tally, SweepWords say) {
     return text;
 }
 
-std::string describe_coverage(const ScenarioTally& tally, bool with_table, SweepWords say) {
+std::string describe_coverage(const ScenarioTally& tally, bool is_alone, bool verbose,
+                              SweepWords say) {
+    const bool with_table = is_alone || verbose;
     const SweepCoverage& coverage = tally.coverage;
     if (coverage.runs == 0) return "";
     std::string text;
@@ -252,7 +258,7 @@ std::string describe_coverage(const ScenarioTally& tally, bool with_table, Sweep
                     coverage.with_idle_fault, say.runs(coverage.runs),
                     100.0 * static_cast<double>(coverage.with_idle_fault) /
                         static_cast<double>(coverage.runs));
-    return tally.search.models.empty() ? text : text + describe_search(tally, say);
+    return tally.search.models.empty() ? text : text + describe_search(tally, verbose, say);
 }
 
 /// The last lines for a sweep of several scenarios, of which `passed` are as expected.
@@ -264,7 +270,7 @@ std::string describe_totals(const Tally& tally, std::ptrdiff_t passed, SweepWord
     for (const ScenarioTally& scenario : tally.scenarios) tried.add(scenario.coverage.tried);
     if (tried.runs > 0)
         text += say("Added {0} in {1}; --verbose lists them.\n",
-                    "在 {1}中注入了 {0}；详见 --verbose。\n", say.faults(fault_count(tried)),
+                    "在 {1}中注入了 {0}；详见 --verbose。\n", say.faults(tried.faults()),
                     say.runs(tried.runs_with_faults));
     if (const auto harmed = std::ranges::count_if(
             tally.scenarios,
@@ -319,7 +325,7 @@ std::string to_text(const Tally& tally, bool colour, bool verbose, std::string_v
             if (scenario.fates[i] > 0)
                 text += fmt::format("  {:<17} {:>8}\n", fate_names[i], scenario.fates[i]);
         text += explain(scenario, say) + describe_allowed(scenario.coverage, say);
-        text += describe_coverage(scenario, tally.scenarios.size() == 1 || verbose, say);
+        text += describe_coverage(scenario, tally.scenarios.size() == 1, verbose, say);
     }
     if (tally.scenarios.size() > 1)
         text += describe_totals(tally, std::ranges::count_if(tally.scenarios, passes), say);

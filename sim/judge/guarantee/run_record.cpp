@@ -229,12 +229,14 @@ Allowance RunRecord::rewritten(trace::Partition partition, std::optional<core::O
                                trace::EventId event, trace::EventId since) const {
     // A partition that never got another leader has lost records, but has reused no offset.
     const bool is_probe = !offset && event == trace::no_event;
-    Allowance lost = found_.find(
-        IncidentKind::records_lost,
-        {.partition = partition, .offset = offset, .since = since, .before = event},
-        [&](const Incident& one) {
-            return is_probe ? losses_[one.detail].lost_records : one.first != end_of_run;
-        });
+    Allowance lost =
+        found_.find(IncidentKind::records_lost,
+                    {.partition = partition, .offset = offset, .since = since, .before = event},
+                    [&](const Incident& one) {
+                        // What the former leader wrote after the election is lost too.
+                        return is_probe ? losses_[one.detail].lost_records || one.last > one.first
+                                        : one.first != end_of_run;
+                    });
     return lost ? lost : corrupted(partition, event);
 }
 

@@ -2,6 +2,7 @@
 
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
+#include "sim/judge/guarantee/replication_fixes.h"
 #include "sim/judge/guarantee/requirements.h"
 #include "sim/scenario/guarantee_checks.h"
 
@@ -127,11 +128,8 @@ Obstacle Terms::durability(std::string_view name) const {
     if (topic_setting(scenario_, name, "unclean.leader.election.enable", "false") != "false")
         return because::unclean_election_enabled;
     const core::Fixes fixes = scenario_.cluster.fixes;
-    using core::Fix;
     const bool has_fixes =
-        std::ranges::all_of(std::array{Fix::kip_966, Fix::kip_903, Fix::kip_101, Fix::kip_279,
-                                       Fix::kafka_7128, Fix::kafka_7395},
-                            [&](Fix fix) { return fixes.has(fix); });
+        std::ranges::all_of(replication_fixes, [&](core::Fix fix) { return fixes.has(fix); });
     return has_fixes ? Obstacle{} : because::without_replication_fix;
 }
 

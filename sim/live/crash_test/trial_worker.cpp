@@ -21,10 +21,12 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TraceHeader, product, codecs, scenario, varia
 
 namespace {
 
-using Text = std::optional<std::string>;
-nlohmann::json or_null(const Text& text) { return text ? nlohmann::json(*text) : nlohmann::json(); }
-Text or_nothing(const nlohmann::json& json) {
-    return json.is_null() ? Text() : json.get<std::string>();
+using MaybeText = std::optional<std::string>;
+nlohmann::json or_null(const MaybeText& text) {
+    return text ? nlohmann::json(*text) : nlohmann::json();
+}
+MaybeText or_nothing(const nlohmann::json& json) {
+    return json.is_null() ? MaybeText() : json.get<std::string>();
 }
 
 }  // namespace

@@ -22,6 +22,7 @@ void Consequences::seed(std::int32_t fault, trace::EventId event) {
     Row& row = rows_[index];
     if (row.first || row.descendants.size() >= descendants_max) return;
     if (row.descendants.empty()) ++open_;
+    followed_.insert(event);
     const auto where = std::ranges::lower_bound(row.descendants, event);
     if (where == row.descendants.end() || *where != event) row.descendants.insert(where, event);
 }
@@ -33,7 +34,7 @@ void Consequences::on_event(const trace::Event& event) {
     if (const auto* ended = std::get_if<trace::FaultEnded>(&event.payload);
         ended != nullptr && event.time == settling_)
         lifted_.insert(ended->fault);
-    if (open_ == 0 || event.cause == trace::no_event) return;
+    if (open_ == 0 || !followed_.contains(event.cause)) return;
     for (Row& row : rows_) {
         if (row.first || row.descendants.empty()) continue;
         if (!std::ranges::binary_search(row.descendants, event.cause)) continue;
@@ -43,6 +44,7 @@ void Consequences::on_event(const trace::Event& event) {
             --open_;
         } else if (row.descendants.size() < descendants_max) {
             row.descendants.push_back(event.id);
+            followed_.insert(event.id);
         }
     }
 }

@@ -29,6 +29,9 @@ private:
     /// changes nothing.
     static constexpr std::size_t descendants_max = 4'096;
     std::vector<Row> rows_;
+    /// All that were ever a descendant. With a hundred faults, most events must not search each
+    /// row.
+    std::set<core::trace::EventId> followed_;
     std::set<std::int32_t> lifted_;
     core::Instant settling_ = core::Instant::never();
     std::size_t open_ = 0;  // rows that are still looked for

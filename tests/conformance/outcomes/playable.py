@@ -161,8 +161,10 @@ def obstacles(plan: Plan) -> Iterator[str]:
     known = {"brokers", "controllers", "config", "topics", "version", "features", "groups"}
     can_switch = {*cluster.get("without", [])} <= SWITCHES.keys()
     yield from unknown(cluster, known | ({"without"} if can_switch else set()))
-    if not isinstance(cluster.get("controllers", 1), int):
+    if isinstance(cluster.get("controllers"), dict):
         yield "combined controllers"
+    if isinstance(cluster.get("controllers"), list):
+        yield "controllers with racks"
     yield from other_values(plan, {"settle": ("none",)})
     if numbers(cluster.get("version", DEFAULT))[:2] < numbers(DEFAULT)[:2]:
         yield "an older version"

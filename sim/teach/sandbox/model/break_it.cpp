@@ -54,9 +54,10 @@ BreakResult break_it(Setup setup,
         scenario::load(Deployment(Script{.start = setup}).scenario_text(search_end), "the sandbox");
     ASSERT(loaded.has_value());
     BreakResult result;
-    const auto space =
-        SearchSpace::survey(std::move(*loaded), {Model::one_broker, Model::network, Model::clients},
-                            1, [&] { return go_on(0, runs_max); });
+    // The user is to watch the faults, so there are no storms.
+    const auto space = SearchSpace::survey(
+        std::move(*loaded), {Model::one_broker, Model::network, Model::clients}, 1,
+        [&] { return go_on(0, runs_max); }, SearchPhases::aimed);
     while (space && result.runs < runs_max && go_on(result.runs, runs_max)) {
         const SearchRun searched = space->run(++result.runs);
         const Report report = searched.run->report();

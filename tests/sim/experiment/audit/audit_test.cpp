@@ -57,6 +57,29 @@ TEST(Audit, a_gate_searches_longer_where_the_settings_give_no_guarantee) {
     EXPECT_EQ(loss.runs, 48U);
 }
 
+TEST(Audit, combined_models_find_what_only_a_later_release_prevents) {
+    const auto files =
+        files_of({{"server.properties", "default.replication.factor=3\nmin.insync.replicas=2"}});
+    const auto audit_of = [&](std::string_view version) {
+        const AuditOptions options{.required = {"at-least-once"},
+                                   .release = core::release_from(version),
+                                   .explains_all = false};
+        Searches searches(options);
+        return audit(take_in(files, options).value(), options, searches);
+    };
+    const Audit old = audit_of("3.9");
+    EXPECT_EQ(old.required.at(0).holds, false);
+    EXPECT_EQ(old.findings.at(0).possible, false);
+    EXPECT_EQ(old.findings.at(0).reason, "Kafka 3.9 lacks KIP-966 (fixed in 4.1.0)");
+    const Finding& combined = old.findings.at(old.models.size());
+    EXPECT_EQ(combined.name(), "loss-combined");
+    EXPECT_THAT(combined.advice, Contains(HasSubstr("Upgrade to Kafka 4.1")));
+
+    const Audit current = audit_of("4.1");
+    EXPECT_EQ(current.required.at(0).holds, true);
+    EXPECT_THAT(to_text(current, false), HasSubstr("combined: each run is a storm"));
+}
+
 TEST(Audit, what_could_not_be_judged_is_never_a_no) {
     const AuditOptions gate{.required = {"at-least-once"}};
     const AuditOptions stopped{.required = {"at-least-once"},

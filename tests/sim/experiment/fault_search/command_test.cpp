@@ -35,12 +35,16 @@ TEST_F(SweepWithFaults, a_pass_says_what_was_tried_and_what_was_not) {
         "sweep calm.yaml --set clients.shop.producer.acks=all --faults one-broker --seeds 1..5";
     const Output passed = run(sweep);
     EXPECT_EQ(passed.exit, 0) << passed.text;
-    EXPECT_THAT(passed.text, ContainsRegex("Added [0-9]+ faults in 5 of 5 runs"));
-    EXPECT_THAT(passed.text, ContainsRegex("by kind: .*broker-power-loss"));
-    EXPECT_THAT(passed.text, ContainsRegex("by step: .*response-in-flight"));
-    EXPECT_THAT(passed.text, HasSubstr("Steps without a fault: "));
-    EXPECT_THAT(passed.text, HasSubstr("To try each kind of fault at each step, run seeds 1.."));
-    EXPECT_THAT(run(sweep + " --lang zh").text, HasSubstr("按步骤："));
+    EXPECT_THAT(passed.text, ContainsRegex("Tried [1-5] of [0-9,]+ single faults"));
+    EXPECT_THAT(passed.text, HasSubstr("Ran no storms."));
+    EXPECT_THAT(passed.text, ContainsRegex("Never tried: .*network faults"));
+    EXPECT_THAT(passed.text, HasSubstr("For the whole search, run seeds 1.."));
+    const std::string details = run(sweep + " -v").text;
+    EXPECT_THAT(details, ContainsRegex("Added [0-9]+ faults in 5 of 5 runs"));
+    EXPECT_THAT(details, ContainsRegex("by kind: .*broker-power-loss"));
+    EXPECT_THAT(details, ContainsRegex("by step: .*response-in-flight"));
+    EXPECT_THAT(details, HasSubstr("Steps without a fault: "));
+    EXPECT_THAT(run(sweep + " -v --lang zh").text, HasSubstr("按步骤："));
 }
 
 TEST_F(SweepWithFaults, a_search_that_adds_no_fault_does_not_pass) {
@@ -66,8 +70,8 @@ TEST_F(SweepWithFaults, shards_and_resumed_sweeps_add_up_to_the_whole) {
 
 TEST_F(SweepWithFaults, the_scenario_can_name_its_models) {
     write("own.yaml", read("calm.yaml") + "fault.models: [clients]\n");
-    EXPECT_THAT(run("sweep own.yaml --seeds 1").text, HasSubstr("client-crash 1"));
-    EXPECT_THAT(run("sweep own.yaml --seeds 1 --faults power").text, Not(HasSubstr("client-")));
+    EXPECT_THAT(run("sweep own.yaml --seeds 1 -v").text, HasSubstr("client-crash 1"));
+    EXPECT_THAT(run("sweep own.yaml --seeds 1 --faults power -v").text, Not(HasSubstr("client-")));
     EXPECT_THAT(run("sweep own.yaml --seeds 1 --faults none").text,
                 HasSubstr("No fault was tried"));
     EXPECT_THAT(run("show own.yaml").text, HasSubstr("fault.models: [clients]"));

@@ -76,9 +76,9 @@ TEST_F(NarrowWindows, a_supervisor_gives_up_after_five_restarts) {
 }
 
 TEST_F(NarrowWindows, a_pass_counts_the_losses_that_kafka_allows) {
-    const Output passed = run("sweep hides-losses.yaml --seeds 1..20 --out all.json");
+    const Output passed = run("sweep hides-losses.yaml --seeds 1..20 -v --out all.json");
     EXPECT_EQ(passed.exit, 0);
-    for (const std::string& text : {passed.text, run("merge all.json").text}) {
+    for (const std::string& text : {passed.text, run("merge all.json -v").text}) {
         EXPECT_THAT(text, HasSubstr("allowed: lost-acked in 8 of 20 runs"));
         EXPECT_THAT(text, ContainsRegex("Kinds of step hit: produce, .*; not hit: .*transaction"));
         EXPECT_THAT(text, Not(HasSubstr("in no run")));

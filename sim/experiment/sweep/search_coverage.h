@@ -1,0 +1,18 @@
+#pragma once
+// What a fault search has covered, in sentences and as a page.
+
+#include "sim/experiment/sweep/tally.h"
+
+namespace brokerscope::sim {
+
+/// The sorts of fault of which the search added none.
+std::vector<std::string> never_tried(const FaultsTried& tried, std::string_view language = "en");
+std::uint64_t single_faults_tried(const ScenarioTally& tally);
+
+/// What was aimed, the storms, and what was never tried. Pre: it is the tally of a search.
+std::vector<std::string> coverage_sentences(const ScenarioTally& tally, std::string_view language);
+
+/// One page that needs no other file, with a table for each search.
+std::string to_html(const Tally& tally, std::string_view language);
+
+}  // namespace brokerscope::sim

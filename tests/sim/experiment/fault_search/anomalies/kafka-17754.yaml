@@ -1,0 +1,19 @@
+scenario: kafka-17754
+title: A late EndTxn request decides the next transaction
+source: "KAFKA-17754"
+cluster:
+  brokers: 3
+  version: "3.9"
+  config: {min.insync.replicas: 2, transaction.state.log.num.partitions: 1, offsets.topic.num.partitions: 1}
+  topics: {payments: {partitions: 2, replication.factor: 3}}
+clients:
+  till:
+    producer: {transactional.id: till-tx}
+    send: {topic: payments, count: 24, start: 1s, every: 300ms, key: "card-{n % 4}", transaction: {records: 4, abort: [2, 5]}}
+  ledger:
+    consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
+    assign: [payments/0, payments/1]
+expect: {torn-txn: 0, aborted-read: 0, txn-lost: 0, hung-txn: 0}
+variants:
+  - name: fixed
+    set: {cluster.version: "4.2"}

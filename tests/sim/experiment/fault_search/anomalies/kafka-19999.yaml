@@ -1,0 +1,20 @@
+scenario: kafka-19999
+title: The retry of a marker is rejected forever
+source: "KAFKA-19999"
+cluster:
+  brokers: 3
+  version: "4.2"
+  without: [KAFKA-19999]
+  config: {min.insync.replicas: 2, transaction.state.log.num.partitions: 1, offsets.topic.num.partitions: 1}
+  topics: {payments: {partitions: 2, replication.factor: 3}}
+clients:
+  till:
+    producer: {transactional.id: till-tx}
+    send: {topic: payments, count: 24, start: 1s, every: 300ms, key: "card-{n % 4}", transaction: {records: 4, abort: [2, 5]}}
+  ledger:
+    consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
+    assign: [payments/0, payments/1]
+expect: {torn-txn: 0, aborted-read: 0, txn-lost: 0, hung-txn: 0}
+variants:
+  - name: fixed
+    set: {cluster.without: []}

@@ -1,0 +1,19 @@
+scenario: kafka-20716
+title: An unclean election can lose a marker
+source: "KAFKA-20716"
+cluster:
+  brokers: 3
+  version: "4.2"
+  config: {min.insync.replicas: 2, unclean.leader.election.enable: true, transaction.state.log.num.partitions: 1, offsets.topic.num.partitions: 1}
+  topics: {payments: {partitions: 2, replication.factor: 3}}
+clients:
+  till:
+    producer: {transactional.id: till-tx}
+    send: {topic: payments, count: 24, start: 1s, every: 300ms, key: "card-{n % 4}", transaction: {records: 4, abort: [2, 5]}}
+  ledger:
+    consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
+    assign: [payments/0, payments/1]
+expect: {hung-txn: 0}
+variants:
+  - name: fixed
+    set: {'cluster.config."unclean.leader.election.enable"': false}

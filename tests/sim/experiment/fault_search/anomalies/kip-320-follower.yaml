@@ -1,0 +1,16 @@
+scenario: kip-320-follower
+title: A follower can fetch with an old leader epoch
+source: "KIP-320; KAFKA-7395"
+cluster:
+  brokers: 3
+  without: [KAFKA-7395]
+  config: {min.insync.replicas: 2, offsets.topic.num.partitions: 1}
+  topics: {payments: {partitions: 1, replication.factor: 3}}
+clients:
+  till:
+    producer: {acks: all}
+    send: {topic: payments, count: 40, start: 1s, every: 200ms, key: "card-{n % 4}"}
+expect: {lost-acked: 0}
+variants:
+  - name: fixed
+    set: {cluster.without: []}
