@@ -195,6 +195,7 @@ private:
 
     std::string separate_controllers() const {
         std::vector<std::string> items;
+        items.reserve(scenario_.cluster.controllers.size());
         for (const Controller& one : scenario_.cluster.controllers)
             items.push_back(one.rack.empty() ? "{}"
                                              : fmt::format("{{rack: {}}}", yaml_scalar(one.rack)));
