@@ -35,7 +35,8 @@ find scenarios sim gui/web -type f -not -path '*/__pycache__/*' -print0 | xargs 
     iconv -c -f UTF-8 -t UTF-8 | LC_ALL=C tr -d '\000-\177' >"$build/characters.txt"
 for font in Sans-Regular.otf:sans Sans-Bold.otf:sans-bold Mono.ttf:mono; do
     /usr/bin/python3 -m fontTools.subset "gui/fonts/Brokerscope${font%:*}" --unicodes=20-ff \
-        --text-file="$build/characters.txt" --flavor=woff --output-file="$app/${font#*:}.woff"
+        --text-file="$build/characters.txt" --desubroutinize --flavor=woff2 \
+        --output-file="$app/${font#*:}.woff2"
 done
 
 # The site contains these libraries, so it carries their licenses.

@@ -3,7 +3,8 @@ add_executable(engine engine.cpp)
 target_link_libraries(engine PRIVATE sim_app_web brokerscope_flags)
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
 # -O1 here skips Binaryen, whose version from conda-forge is too old for this Emscripten.
-target_link_options(engine PRIVATE -O1 -g0 -sASSERTIONS=0
+# The linker then has to drop the padding of each call's target and each address itself.
+target_link_options(engine PRIVATE -O1 -g0 -sASSERTIONS=0 -Wl,--compress-relocations
     -sENVIRONMENT=worker -sALLOW_MEMORY_GROWTH -sINITIAL_MEMORY=64MB -sSTACK_SIZE=8MB
     -sDYNAMIC_EXECUTION=0 -sEXPORTED_FUNCTIONS=_brokerscope_handle,_free
     -sEXPORTED_RUNTIME_METHODS=FS,stringToNewUTF8,UTF8ToString --no-entry)

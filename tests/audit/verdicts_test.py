@@ -139,7 +139,7 @@ expect: {acked: 1}"""
 @pytest.mark.parametrize("release", ["3.3", "3.6"])
 def test_safe_settings_pass_on_an_older_release(audit, release):
     words = f"safe-server.properties --kafka {release} --runs 5 --require at-least-once"
-    assert "Not guaranteed: the cluster runs without one of Kafka's" in audit(words)
+    assert f"Not guaranteed: Kafka {release} lacks KIP-966 (fixed in 4.1.0)" in audit(words)
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ public:
 
     Audit run() {
         const std::uint64_t runs_before = searches_.runs();
-        searches_.set_budget(options_.runs);
+        searches_.set_long(false);
         audit_.language = options_.language;
         audit_.files = intake_.files;
         audit_.assumed = intake_.assumed;
@@ -52,7 +52,6 @@ private:
     /// The share of an audit that the first searches usually take, and the share after the proofs.
     static constexpr double searched = 0.35;
     static constexpr double proved = 0.45;
-    static constexpr std::uint64_t gate_factor = 4;
 
     bool is_transactional() const { return intake_.setup.is_transactional(); }
 
@@ -139,7 +138,7 @@ private:
         if (models.size() < 2 || std::ranges::any_of(audit_.findings, prevents_a_pass)) return;
         audit_.combined = models;
         searches_.begin_step(searched, searched);
-        searches_.set_budget(options_.runs);
+        searches_.set_long(false);
         evidence_[models] = searches_.search(intake_.setup, models);
         answer_all();
         search_longer_for_gate(models);
@@ -176,7 +175,7 @@ private:
         }
         if (doubtful.empty()) return;
         searches_.begin_step(searched, searched);
-        searches_.set_budget(gate_factor * options_.runs);
+        searches_.set_long(true);
         evidence_[models] = searches_.search(intake_.setup, models, doubtful);
         answer_all();
     }
@@ -303,9 +302,7 @@ private:
         for (std::size_t i = 0; i < possible.size(); ++i) {
             begin_step(proved, 1, i, possible.size());
             Finding& finding = *possible[i];
-            const std::uint64_t usual =
-                finding.combined.empty() ? options_.runs : options_.runs / Searches::runs_per_storm;
-            searches_.set_budget(options_.runs * (finding.runs > usual ? gate_factor : 1));
+            searches_.set_long(finding.runs > searches_.budget(finding.models(), false));
             add_fix(finding, intake_.setup, evidence_.at(finding.models()), searches_, say_);
         }
     }

@@ -29,11 +29,16 @@ bool Evidence::rules_out(const SymptomSet& wanted) const {
            std::ranges::none_of(wanted, [&](std::size_t i) { return found[i] || unjudged[i]; });
 }
 
+std::uint64_t Searches::budget(const Models& models, bool is_long) const {
+    if (models.size() == 1) return options_.runs * (is_long ? 4 : 1);
+    // A storm costs about ten aimed runs. By default, a long search has as many as a sweep.
+    return is_long ? options_.runs * 3 : (options_.runs + 9) / 10;
+}
+
 const Evidence& Searches::search(const Setup& setup, const Models& models,
                                  const SymptomSet& enough) {
     const std::string text = scenario_text(setup);
-    const std::uint64_t last =
-        models.size() == 1 ? budget_ : (budget_ + runs_per_storm - 1) / runs_per_storm;
+    const std::uint64_t last = budget(models, is_long_);
     Evidence& evidence = done_[{text, models}];
     evidence.is_complete = evidence.runs >= last;
     if (evidence.is_complete || evidence.first_of(enough)) return evidence;
@@ -41,8 +46,11 @@ const Evidence& Searches::search(const Setup& setup, const Models& models,
     if (!loaded) evidence.error = loaded.error().list().front().message;
     while (evidence.error.empty() && !evidence.is_complete && !evidence.first_of(enough) &&
            go_on()) {
-        const bool may_end_early = !enough.empty() && evidence.runs < first_runs;
-        extend(evidence, *loaded, models, may_end_early ? std::min(first_runs, last) : last);
+        // No storm is likelier to fail than another.
+        const bool may_end_early =
+            !enough.empty() && (evidence.runs < first_runs || models.size() > 1);
+        const std::uint64_t soon = ((evidence.runs / first_runs) + 1) * first_runs;
+        extend(evidence, *loaded, models, may_end_early ? std::min(soon, last) : last);
         evidence.is_complete = evidence.runs >= last;
     }
     return evidence;
@@ -120,8 +128,8 @@ void Searches::begin_step(double from, double to) {
 bool Searches::go_on(std::uint64_t runs_in_progress) {
     if (stopped_ || !options_.go_on) return !stopped_;
     const std::uint64_t runs = runs_ + runs_in_progress;
-    const double share =
-        std::min(1.0, static_cast<double>(runs - runs_before_step_) / static_cast<double>(budget_));
+    const double share = std::min(1.0, static_cast<double>(runs - runs_before_step_) /
+                                           static_cast<double>(budget(Models(1), is_long_)));
     stopped_ = !options_.go_on(step_from_ + (share * (step_to_ - step_from_)), runs);
     return !stopped_;
 }

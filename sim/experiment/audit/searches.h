@@ -29,12 +29,12 @@ struct Evidence {
 
 class Searches {
 public:
-    explicit Searches(const AuditOptions& options) : options_(options), budget_(options.runs) {}
+    explicit Searches(const AuditOptions& options) : options_(options) {}
 
-    /// The number of runs in later searches. A search that was complete continues up to it.
-    void set_budget(std::uint64_t runs) { budget_ = runs; }
-    /// A storm costs about as much as this many aimed runs, and counts so toward the budget.
-    static constexpr std::uint64_t runs_per_storm = 10;
+    /// Makes later searches long or usual. A search that was complete continues to the new length.
+    void set_long(bool is_long) { is_long_ = is_long; }
+    /// The number of runs in a search.
+    std::uint64_t budget(const Models& models, bool is_long) const;
     /// Searches until the budget is spent, or soon after one of `enough` is found. The result stays
     /// valid as long as this object.
     const Evidence& search(const Setup& setup, const Models& models, const SymptomSet& enough = {});
@@ -59,7 +59,7 @@ private:
                 std::uint64_t last_seed);
 
     const AuditOptions& options_;
-    std::uint64_t budget_;
+    bool is_long_ = false;
     std::map<std::pair<std::string, Models>, Evidence> done_;  ///< by scenario text
     std::map<std::pair<std::string, std::uint64_t>, std::optional<Report>> reports_;  ///< and seed
     std::uint64_t runs_ = 0;

@@ -1,6 +1,7 @@
 #include "sim/experiment/sweep/shrink.h"
 
 #include "sim/experiment/rerun/minimize.h"
+#include "sim/experiment/sweep/later_faults.h"
 #include "sim/experiment/sweep/pinned_faults.h"
 #include "sim/experiment/sweep/smaller.h"
 #include "sim/experiment/sweep/symptoms.h"
@@ -89,7 +90,9 @@ public:
             if (!is_random_or_repeating(scenario.faults[index])) continue;
             // Round times are easier to read, but only the exact ones are sure to reproduce it.
             for (const core::Duration resolution : {core::milliseconds(1), core::nanoseconds(1)}) {
-                const std::string text = pinned_text(scenario, index, resolution);
+                const std::string text = texts_from_workers(1, [&](std::uint64_t) {
+                                             return with_fault_pinned(scenario, index, resolution);
+                                         }).front();
                 if (text.empty() || !first_acceptable({text}, goal)) continue;
                 if (auto pinned = scenario::load(text, "pinned")) scenario = std::move(*pinned);
                 break;
@@ -115,6 +118,34 @@ public:
             is_smaller = lower_each(document, "faults", "nth", goal) || is_smaller;
             is_smaller = lower_each(document, "clients", "count", goal) || is_smaller;
         }
+    }
+
+    /// Removes faults that only set the stage for later ones. Returns whether it found some.
+    bool remove_early_faults(Node& document, const Symptom& goal) {
+        // Fewer are easy to read, and each of them usually matters.
+        constexpr std::size_t faults_min = 4;
+        const auto loaded = scenario::load(to_text(document), "shrunk");
+        if (is_stopped_ || !loaded || loaded->faults.size() < faults_min) return false;
+        // The same run has already ended in a worker, and so cannot crash here.
+        if (goal.kind == Kind::death) return false;
+        const std::vector<TimedFault> faults = time_faults(*loaded);
+        for (const bool keeps_events : {false, true}) {
+            const std::vector<FaultRemoval> all =
+                removals_of(faults.size(), loaded->cluster.brokers.size(), keeps_events);
+            constexpr std::size_t batch = 12;
+            for (std::size_t first = 0; first < all.size() && !is_stopped_; first += batch) {
+                std::vector<std::string> texts =
+                    texts_from_workers(std::min(batch, all.size() - first), [&](std::uint64_t i) {
+                        return after_removal(*loaded, faults, all[first + i], inputs_max_);
+                    });
+                std::erase(texts, "");
+                const auto found = first_acceptable(texts, goal);
+                if (!found) continue;
+                document = scenario::parse_written_document(texts[*found]);
+                return true;
+            }
+        }
+        return false;
     }
 
     std::uint64_t runs() const { return runs_; }
@@ -176,22 +207,22 @@ private:
         return is_smaller;
     }
 
-    /// In a worker, because the run may crash. Empty if the fault cannot be pinned.
-    std::string pinned_text(const scenario::Scenario& scenario, std::size_t index,
-                            core::Duration resolution) {
-        std::string text;
+    /// In workers, because `make` runs scenarios, which may crash. A text is empty if it made none.
+    template <class Make>
+    std::vector<std::string> texts_from_workers(std::size_t count, const Make& make) {
+        std::vector<std::string> texts(count);
         do_apart(
-            1, 1,
-            [&](std::uint64_t) {
-                const auto pinned = with_fault_pinned(scenario, index, resolution);
-                return pinned ? to_yaml(*pinned) : std::string();
+            count, std::min(options_.workers, static_cast<int>(count)),
+            [&](std::uint64_t piece) {
+                const std::optional<scenario::Scenario> made = make(piece);
+                return made ? to_yaml(*made) : std::string();
             },
             [&](const PieceDone* done) {
-                if (done != nullptr && !done->died) text = done->text;
+                if (done != nullptr && !done->died) texts[done->piece] = done->text;
                 is_stopped_ = is_stopped_ || (options_.go_on && !options_.go_on(runs_));
                 return !is_stopped_;
             });
-        return text;
+        return texts;
     }
 
     std::optional<std::size_t> first_acceptable(const std::vector<std::string>& texts,
@@ -298,12 +329,15 @@ std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
     }
     if (!options.first_removable_fault) shrinker.pin_faults(scenario, *goal);
     scenario::Node document = scenario::parse_written_document(to_yaml(scenario));
-    if (options.keeps_configuration) {
-        shrinker.shrink_workload(document, *goal);
-        document = without_defaults(std::move(document));
-    } else {
-        shrinker.run(document, *goal);
+    for (bool is_smaller = true; is_smaller;) {
+        if (options.keeps_configuration)
+            shrinker.shrink_workload(document, *goal);
+        else
+            shrinker.run(document, *goal);
+        is_smaller =
+            !options.first_removable_fault && shrinker.remove_early_faults(document, *goal);
     }
+    if (options.keeps_configuration) document = without_defaults(std::move(document));
     return Shrunk{.found = options.hooks.fails ? options.check : goal->name,
                   .text = to_text(document),
                   .runs = shrinker.runs(),

@@ -88,13 +88,13 @@ TEST_F(SearchCoverage, storms_are_counted_in_text_json_and_html_and_add_up_from_
     EXPECT_THAT(read("whole.html"), HasSubstr(">Storms</th>"));
 }
 
-TEST_F(SearchCoverage, a_shrunk_storm_has_fewer_faults_and_still_fails) {
+TEST_F(SearchCoverage, a_shrunk_storm_has_a_few_faults_and_still_fails) {
     shell("cp " + source_path("tests/sim/experiment/fault_search/anomalies/kip-966.yaml") + " .");
     EXPECT_THAT(run("sweep kip-966.yaml --faults one-broker,network,clients,operations,errors "
                     "--seeds 138 --save out")
                     .text,
                 ContainsRegex("a storm of [3-9][0-9] faults"));
-    EXPECT_LE(std::stoi(shell("cat out/*.yaml | grep -c 'do:'").text), 20);
+    EXPECT_LE(std::stoi(shell("cat out/*.yaml | grep -c 'do:'").text), 8);
     EXPECT_EQ(run("run out/*.yaml").exit, 3);
 }
 

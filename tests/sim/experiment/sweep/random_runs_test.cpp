@@ -3,6 +3,7 @@
 #include "sim/experiment/generate/ordinary_scenario.h"
 #include "sim/experiment/sweep/sweep.h"
 #include "sim/platform/crew.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "tests/support/paths.h"
@@ -37,26 +38,36 @@ bool should_keep_records(std::uint64_t seed) {
            std::ranges::none_of(scenario->faults, may_destroy_records);
 }
 
+/// Whether a lost record would have failed the run. Few of these settings also guarantee that.
+bool enforces_lost_acked(std::uint64_t seed) {
+    Run run(scenario::load(ordinary_scenario(seed), "random").value(), {.record = false});
+    run.finish();
+    return std::ranges::any_of(run.report().checks, [](const CheckRow& row) {
+        return row.name == "lost-acked" && row.promise.given && row.status != Status::not_judged;
+    });
+}
+
 TEST(RandomRuns, faults_have_an_effect_and_lost_acked_is_enforced) {
     const bool is_thorough = std::getenv("BROKERSCOPE_THOROUGH") != nullptr;
     const SeedRange seeds = is_thorough ? SeedRange{900'001, 902'000} : SeedRange{1, 100};
     Tally tally;
-    SweepCoverage safe;
     sweep({swept_ordinary("")}, seeds, workers_of_this_machine(), tally,
-          [&](const SweepProgress& now) {
-              if (now.outcome != nullptr && should_keep_records(now.outcome->seed))
-                  safe.add(now.outcome->coverage);
-              return true;
-          });
+          [](const SweepProgress&) { return true; });
+    std::uint64_t safe = 0;
+    std::uint64_t enforced = 0;
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
+        if (!should_keep_records(seed)) continue;
+        ++safe;
+        if (enforces_lost_acked(seed)) ++enforced;
+    }
     const SweepCoverage& all = tally.scenarios.at(0).coverage;
-    const std::uint64_t enforced = safe.checks["lost-acked"].guaranteed;
-    std::cout << to_text(tally, false, false) << "lost-acked is guaranteed in " << enforced
-              << " of " << safe.runs << " runs that should keep their records\n";
+    std::cout << to_text(tally, false, false) << "lost-acked is enforced in " << enforced << " of "
+              << safe << " runs that should keep their records\n";
     ASSERT_EQ(all.runs, seeds.count());
     EXPECT_LE(all.with_idle_fault * 100, all.runs * 15);
     EXPECT_LE(all.without_faults * 100, all.runs * 12) << "a run without faults has no idle one";
-    ASSERT_GE(safe.runs * 100, all.runs * 20);
-    EXPECT_GE(enforced * 100, safe.runs * 90);
+    ASSERT_GE(safe * 100, all.runs * 20);
+    EXPECT_GE(enforced * 100, safe * 90);
 }
 
 TEST(RandomRuns, a_corrupt_log_does_not_keep_the_cleaner_busy) {
