@@ -99,8 +99,9 @@ private:
         const auto [section, worker] = sources_[index];
         for (const UnbatchedRecords& some : section->unbatched) {
             if (!some.client_index) continue;
+            const auto client = *some.client_index;
             for (std::int64_t n = some.first; n < some.first + some.count; ++n)
-                visit(RecordSlot{*some.client_index, n}, some.end);
+                visit(RecordSlot{client, n}, some.end);
         }
         sections_.for_each_row(*section, worker, visit);
     }

@@ -157,12 +157,13 @@ private:
     }
 
     void add_attempt(RecordSlot record, const scenario::Client& client) {
+        if (!client.consumer) return;
         const scenario::Process& process = client.consumer->process;
+        const std::string group = client.consumer->group();
         const RecordState& state = history_.state(record);
         std::string_view topic = is_emitted(history_, record) ? process.emit : process.dead_letter;
         if (state.batched) topic = topic_of(state.partition);
         // Each group that fails to process a record writes its own dead letter.
-        const std::string group = client.consumer->group();
         const std::string writer = is_emitted(history_, record) ? ""
                                    : group.empty()              ? client.id
                                                                 : group;

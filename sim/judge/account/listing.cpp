@@ -20,8 +20,8 @@ public:
         for (const UnbatchedRecords& some : section.unbatched)
             for (std::int64_t i = 0; i < some.count; ++i) {
                 const std::int64_t number = some.first == 0 ? 0 : some.first + i;
-                if (some.client_index)
-                    add_sent(section, {*some.client_index, number}, some.end, nullptr);
+                if (const auto client = some.client_index)
+                    add_sent(section, {*client, number}, some.end, nullptr);
                 else
                     add_unsent(section, some, number);
             }

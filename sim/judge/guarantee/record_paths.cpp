@@ -44,11 +44,13 @@ void weigh_shared_effects(std::map<std::string, GroupTerms, std::less<>>& groups
     using ByPartition = std::map<std::int32_t, std::set<std::string_view>>;
     std::map<std::pair<std::string_view, std::string_view>, ByPartition> by_effect_and_topic;
     for (const GroupTerms& group : groups | std::views::values)
-        for (const scenario::Client* member : group.members)
-            if (member->consumer && !member->consumer->process.effect.empty())
-                for (const auto& [topic, partition] : origins_of(*member->consumer, inputs))
-                    by_effect_and_topic[{member->consumer->process.effect, topic}][partition]
-                        .insert(group.name);
+        for (const scenario::Client* member : group.members) {
+            if (!member->consumer) continue;
+            const auto& consumer = *member->consumer;
+            if (consumer.process.effect.empty()) continue;
+            for (const auto& [topic, partition] : origins_of(consumer, inputs))
+                by_effect_and_topic[{consumer.process.effect, topic}][partition].insert(group.name);
+        }
     for (ByPartition& readers : by_effect_and_topic | std::views::values) {
         const std::set<std::string_view> of_all = readers[-1];
         for (std::set<std::string_view>& some : readers | std::views::values) {
