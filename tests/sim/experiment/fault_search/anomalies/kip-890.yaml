@@ -3,7 +3,8 @@ title: A late Produce request can open a transaction that never ends
 source: "KIP-890"
 cluster:
   brokers: 3
-  version: "3.5"
+  features: {transaction.version: 1}
+  without: [KIP-890]
   config: {min.insync.replicas: 2, transaction.state.log.num.partitions: 1, offsets.topic.num.partitions: 1}
   topics: {payments: {partitions: 2, replication.factor: 3}}
 clients:
@@ -16,4 +17,4 @@ clients:
 expect: {hung-txn: 0}
 variants:
   - name: fixed
-    set: {cluster.version: "3.6"}
+    set: {cluster.without: []}
