@@ -14,6 +14,7 @@ brokerscope_library(gui/app QT
         window_compare.cpp
         window_files.cpp
         window_lesson.cpp
+        window_problems.cpp
         window_sandbox.cpp
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/teach/lesson/model
             sim/teach/lesson/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace

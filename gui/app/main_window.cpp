@@ -16,6 +16,7 @@
 #include "gui/panels/events_panel.h"
 #include "gui/panels/follow_panel.h"
 #include "gui/panels/inspector_panel.h"
+#include "gui/panels/problems_panel.h"
 #include "gui/panels/serve_bar.h"
 #include "gui/panels/top_bar.h"
 #include "gui/panels/verdict_panel.h"
@@ -116,6 +117,7 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
     connectActing();
     connectLesson();
     connectComparison();
+    connectProblems();
     addQuitCommand();
     top_->fill();
     connect(pages_, &QStackedWidget::currentChanged, this, &MainWindow::showPage);
@@ -171,22 +173,24 @@ void MainWindow::layOut() {
     top_ = new TopBar(workspace_, commands_, this);
     world_ = new WorldPanel(workspace_, this);
     timeline_ = new TimelinePanel(workspace_, commands_, this);
+    problems_ = new ProblemsPanel(workspace_, this);
     inspector_ = new InspectorPanel(workspace_, this);
     follow_ = new FollowPanel(workspace_, this);
     events_ = new EventsPanel(workspace_, this);
     verdict_ = new VerdictPanel(workspace_, this);
     bytes_ = new BytesPanel(workspace_, this);
     side_ = tabs(u"sidePanel"_s);
-    side_->addTab(inspector_, QString());
-    side_->addTab(follow_, QString());
+    // Scripts know the tabs by the order in which they were released.
+    for (const auto& [page, number] :
+         {std::pair<QWidget*, int>(problems_, 2), {inspector_, 0}, {follow_, 1}})
+        side_->tabBar()->setTabData(side_->addTab(page, QString()), number);
     bottom_ = tabs(u"bottomPanel"_s);
     bottom_->addTab(events_, QString());
     bottom_->addTab(verdict_, QString());
     bottom_->addTab(bytes_, QString());
     bottom_->hide();
-    for (QWidget* page : {static_cast<QWidget*>(inspector_), static_cast<QWidget*>(follow_),
-                          static_cast<QWidget*>(events_), static_cast<QWidget*>(verdict_),
-                          static_cast<QWidget*>(bytes_)}) {
+    for (QWidget* page : std::initializer_list<QWidget*>{problems_, inspector_, follow_, events_,
+                                                         verdict_, bytes_}) {
         page->setBackgroundRole(QPalette::Base);
         page->setAutoFillBackground(true);
     }
@@ -248,8 +252,8 @@ void MainWindow::restyle() {
 
 void MainWindow::retranslate() {
     commands_.retranslate(workspace_.language());
-    side_->setTabText(0, workspace_.say({"Inspector", "检查"}));
-    side_->setTabText(1, workspace_.say({"Follow", "跟踪"}));
+    side_->setTabText(1, workspace_.say({"Inspector", "检查"}));
+    side_->setTabText(2, workspace_.say({"Follow", "跟踪"}));
     bottom_->setTabText(0, workspace_.say({"Events", "事件"}));
     bottom_->setTabText(1, workspace_.say({"Verdict", "结论"}));
     bottom_->setTabText(2, workspace_.say({"Bytes", "字节"}));
@@ -283,7 +287,13 @@ void MainWindow::onOpened() {
     opened_name_ = std::exchange(asked_name_, {});
     opened_variant_ = toQt(workspace_.recording().scenario().variant);
     if (opened_name_.isEmpty()) opened_name_ = toQt(workspace_.recording().scenario().id);
-    if (!lesson_->active()) workspace_.setRevealsAll(false);
+    timeline_->setInLesson(lesson_->active());
+    if (!lesson_->active()) {
+        workspace_.setRevealsAll(true);
+        world_->setStaging({});
+        side_->setCurrentWidget(problems_);
+    }
+    if (time_when_open_ || play_when_open_) problems_->stayHere();
     retranslate();
     world_->stage().setFocus();
     if (!lesson_->active()) followFile();
@@ -406,7 +416,7 @@ void MainWindow::openFile() {
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
         lesson_->close();
         if (isTraceFile(path))
-            openTrace(workspace_, path, [this] { revealAll(); });
+            openTrace(workspace_, path);
         else if (!openSandbox(path))
             openScenario(path, {});
     });

@@ -2,7 +2,7 @@
 // The window: puts the panels together and tells them apart; the workspace is what they share.
 //
 //   tabs · title · variant                  open in sandbox  menu
-//   stage                                       │ inspector, follow
+//   stage                                       │ problems, inspector, follow
 //   logs                                        │
 //   lesson (caption, question), while there is one
 //   ◀ ▶ ── timeline ── pace
@@ -42,6 +42,7 @@ class DifferencesPanel;
 class StartPage;
 class InspectorPanel;
 class LessonPanel;
+class ProblemsPanel;
 class TeacherWindow;
 class ServeBar;
 
@@ -70,13 +71,14 @@ public:
     WorldPanel& world() { return *world_; }
     TimelinePanel& timeline() { return *timeline_; }
     VerdictPanel& verdict() { return *verdict_; }
+    ProblemsPanel& problems() { return *problems_; }
     Toast& toast() { return *toast_; }
     LessonPanel& lesson() { return *lesson_; }
     Acting& acting() { return *acting_; }
     /// Shows a message for three seconds, outside the stage.
     void say(const QString& what, const QString& undo = {});
 
-    enum class Side : std::uint8_t { inspector, follow };
+    enum class Side : std::uint8_t { problems, inspector, follow };
     enum class Bottom : std::uint8_t { events, verdict, bytes, differences };
     void showSide(Side which, bool shown = true);
     void showBottom(Bottom which, bool shown = true);
@@ -105,6 +107,9 @@ public:
     void openScenario(const QString& scenario, const QString& variant, bool paused = true);
     /// Shows all of the run, its end and its verdict.
     void revealAll();
+    /// If the run still stands on the problem that it opened on, shows its start and all of its
+    /// partitions instead.
+    void leaveOpeningProblem();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -125,6 +130,8 @@ private:
     bool takesTools() const;
     void connectActing();
     void connectComparison();
+    void connectProblems();
+    bool pressOnStage(const QString& entity);
     void fitDifferences();
     /// What the open run can be compared with, to choose from; or the comparison ends.
     void compare();
@@ -183,6 +190,7 @@ private:
     TopBar* top_ = nullptr;
     WorldPanel* world_ = nullptr;
     TimelinePanel* timeline_ = nullptr;
+    ProblemsPanel* problems_ = nullptr;
     InspectorPanel* inspector_ = nullptr;
     FollowPanel* follow_ = nullptr;
     EventsPanel* events_ = nullptr;

@@ -9,8 +9,6 @@
 #include <QFile>
 #include <QPointer>
 
-#include <algorithm>
-
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
@@ -35,38 +33,20 @@ QString whyNotOpen(const QString& name) {
     return QFile::exists(toQt(*path)) ? QString() : u"%1: no such file"_s.arg(toQt(*path));
 }
 
-void openTrace(Workspace& workspace, const QString& path, std::function<void()> done) {
+void openTrace(Workspace& workspace, const QString& path) {
     const QPointer<Workspace> alive(&workspace);
     workspace.engine().post([file = fromQt(path)](const JobControl&) { return runIn(file); },
-                            [alive, done = std::move(done)](Answer<RecordingPtr> answer) {
+                            [alive](Answer<RecordingPtr> answer) {
                                 if (alive.isNull()) return;
                                 if (!answer) {
                                     Q_EMIT alive->failed(answer.error());
                                     return;
                                 }
                                 alive->open(*answer);
-                                done();
                                 // A recording that is only incomplete has its banner.
                                 if (isTruncated(**answer))
                                     Q_EMIT alive->failed(toQt((*answer)->notice()));
                             });
-}
-
-trace::EventId firstViolation(const sim::Report& report) {
-    trace::EventId first = trace::no_event;
-    const auto consider = [&](std::uint64_t event) {
-        if (first == trace::no_event || event < first.value) first = trace::EventId{event};
-    };
-    const auto of_rows = [&](bool unexpected) {
-        for (const sim::CheckRow& row : report.checks)
-            if (row.is_asked && row.holds != unexpected && row.found != 0)
-                for (const auto& seen : row.witnesses)
-                    if (seen.event) consider(*seen.event);
-    };
-    of_rows(true);
-    // Nothing that was not expected: what the scenario itself is about.
-    if (first == trace::no_event) of_rows(false);
-    return first;
 }
 
 }  // namespace brokerscope::gui

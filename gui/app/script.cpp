@@ -50,6 +50,10 @@ QList<QWidget*> inSight(QWidget& window) {
 }  // namespace
 
 QImage pictureOf(MainWindow& window, double scale) {
+    // Qt takes no device pixel ratio below 1.
+    if (scale < 1)
+        return pictureOf(window, 1).scaled((QSizeF(window.size()) * scale).toSize(),
+                                           Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
     const auto of = [&](QWidget& widget) {
         QImage image((QSizeF(widget.size()) * scale).toSize(), QImage::Format_RGB32);
         image.setDevicePixelRatio(scale);
@@ -147,9 +151,12 @@ std::optional<Script::Target> Script::findTab(const QString& name) {
     const QString tabs = name.section(colon, 0, 0);
     for (QWidget* widget : inSight(window_)) {
         const auto* holder = qobject_cast<QTabWidget*>(widget);
-        if (holder != nullptr && holder->objectName() == tabs)
-            return Target{holder->tabBar(),
-                          holder->tabBar()->tabRect(name.section(colon, 1).toInt()).center()};
+        if (holder == nullptr || holder->objectName() != tabs) continue;
+        QTabBar* bar = holder->tabBar();
+        const int number = name.section(colon, 1).toInt();
+        for (int tab = 0; tab < bar->count(); ++tab)
+            if ((bar->tabData(tab).isValid() ? bar->tabData(tab).toInt() : tab) == number)
+                return Target{bar, bar->tabRect(tab).center()};
     }
     return std::nullopt;
 }
@@ -275,6 +282,8 @@ QString Script::drag(const QString& target, const QString& to) {
 
 QString Script::going(const QString& verb, const QString& rest) {
     Workspace& workspace = window_.workspace();
+    // Scripts of earlier releases count from the start of a run, and expect to see all of it.
+    if (verb == u"seek"_s || verb == u"step"_s) window_.leaveOpeningProblem();
     if (verb == u"open"_s) {
         if (!window_.openSandbox(rest))
             window_.openScenario(rest.section(u' ', 0, 0), rest.section(u' ', 1, 1));

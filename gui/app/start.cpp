@@ -7,8 +7,8 @@
 #include "gui/app/ui_dump.h"
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
-#include "gui/engine/truncated.h"
 #include "gui/panels/dialogs.h"
+#include "gui/panels/problems_panel.h"
 
 #include <QApplication>
 #include <QCursor>
@@ -73,25 +73,16 @@ void Start::begin() {
     else if (options_.what.isEmpty())
         window_.showSandbox();
     else if (isTraceFile(options_.what))
-        openFile();
+        openTrace(workspace, options_.what);
     else if (!options_.at.isEmpty() || !options_.variant.isEmpty() ||
              !window_.openSandbox(options_.what))
         window_.openScenario(options_.what, options_.variant);
 }
 
-void Start::openFile() {
-    openTrace(window_.workspace(), options_.what, [this] {
-        Workspace& workspace = window_.workspace();
-        window_.revealAll();
-        if (!showsResults(workspace)) return;
-        const trace::EventId first = firstViolation(workspace.recording().report());
-        if (options_.at.isEmpty() && first != trace::no_event) workspace.playback()->seek(first);
-    });
-}
-
 void Start::standAt() {
     if (stood_ || options_.at.isEmpty()) return;
     stood_ = true;
+    window_.problems().stayHere();
     const std::optional<Place> place = parsePlace(options_.at);
     if (!place || !goTo(window_.workspace(), *place))
         failure_ = u"--at must be a time such as 3.2s or an event such as #1234"_s;

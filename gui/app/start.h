@@ -24,7 +24,6 @@ public:
 private:
     void look();
     void standAt();
-    void openFile();
 
     MainWindow& window_;
     Options options_;

@@ -160,9 +160,10 @@ void MainWindow::addViewCommands() {
             [this, which] { showSide(which, !sideShown(which)); },
             {.enabled = is_open,
              .checked = [this, which] { return sideShown(which); },
-             .line_before = which == Side::inspector,
+             .line_before = which == Side::problems,
              .needs_trace = true});
     };
+    side(u"viewProblems"_s, {"Problems", "问题"}, Qt::Key_R, Side::problems);
     side(u"viewInspector"_s, {"Inspector", "检查"}, Qt::Key_I, Side::inspector);
     side(u"viewFollow"_s, {"Record history", "消息的经历"}, Qt::Key_F, Side::follow);
     const auto bottom = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key,

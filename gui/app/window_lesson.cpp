@@ -8,6 +8,7 @@
 #include "gui/lesson/teacher_window.h"
 #include "gui/panels/acting.h"
 #include "gui/panels/comparison.h"
+#include "gui/panels/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "sim/scenario/load.h"
@@ -71,7 +72,7 @@ void MainWindow::addToolCommands() {
 void MainWindow::connectLesson() {
     teacher_ = std::make_unique<TeacherWindow>(workspace_, *lesson_);
     connect(teacher_.get(), &TeacherWindow::shownChanged, &commands_, &Commands::refresh);
-    world_->setTaker([this](const QString& entity) { return lesson_->offerPoint(entity); });
+    world_->setTaker([this](const QString& entity) { return pressOnStage(entity); });
     connect(lesson_, &LessonPanel::opened, this, &MainWindow::onLessonOpened);
     connect(lesson_, &LessonPanel::closed, this, &MainWindow::onLessonClosed);
     connect(lesson_, &LessonPanel::stepChanged, this, &MainWindow::onLessonStep);
@@ -205,6 +206,8 @@ void MainWindow::onLessonOpened() {
     pages_->setCurrentWidget(down_);
     side_->hide();
     bottom_->hide();
+    problems_->setActive(false);
+    timeline_->setInLesson(true);
     lesson_->show();
     const auto* player = lesson_->player();
     showPage();
@@ -256,6 +259,8 @@ void MainWindow::fitTimeline() {
 
 void MainWindow::onLessonClosed() {
     timeline_->setActing(false);
+    timeline_->setInLesson(false);
+    problems_->setActive(true);
     lesson_->hide();
     world_->setStaging({});
     fitTimeline();

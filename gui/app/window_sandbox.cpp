@@ -6,8 +6,8 @@
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
+#include "gui/panels/problems_panel.h"
 #include "gui/panels/top_bar.h"
-#include "gui/panels/verdict_panel.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/sandbox/share_dialog.h"
 
@@ -29,10 +29,8 @@ void MainWindow::makeSandbox() {
     connect(sandbox_, &SandboxPage::continued, this, &MainWindow::showSandbox);
     connect(sandbox_, &SandboxPage::searchWanted, top_, &TopBar::focusSearch);
     connect(sandbox_, &SandboxPage::explained, this, [this](const QString& check) {
-        showSide(Side::follow);
-        if (check.isEmpty()) return;
-        revealAll();
-        verdict_->explain(fromQt(check));
+        showSide(check.isEmpty() ? Side::follow : Side::problems);
+        if (!check.isEmpty()) problems_->chooseCheck(fromQt(check));
     });
 }
 

@@ -47,7 +47,8 @@ Answer<RecordingPtr> make(const OpenRequest& request, const JobControl& control)
     return judged(sim::Recording::make(std::move(*loaded), request.edits, control.asker()));
 }
 
-/// The other forms of the library's scenario with this one's id: what could be advised.
+}  // namespace
+
 std::vector<scenario::Scenario> variantsOf(const scenario::Scenario& story) {
     std::vector<scenario::Scenario> variants;
     const auto path = sim::find_scenario(story.id);
@@ -62,8 +63,6 @@ std::vector<scenario::Scenario> variantsOf(const scenario::Scenario& story) {
     return variants;
 }
 
-}  // namespace
-
 void JobControl::report(double part, const QString& text) const {
     Engine* engine = engine_;
     const JobId job = job_;
@@ -72,7 +71,9 @@ void JobControl::report(double part, const QString& text) const {
         Qt::QueuedConnection);
 }
 
-Engine::Engine(QObject* parent) : QObject(parent), thread_([this] { work(); }) {}
+Engine::Engine(QObject* parent) : QObject(parent) {
+    for (Lane& lane : lanes_) lane.thread = std::thread([this, &lane] { work(lane); });
+}
 
 Engine::~Engine() {
     cancelAll();
@@ -81,31 +82,31 @@ Engine::~Engine() {
         stopping_ = true;
     }
     wake_.notify_all();
-    thread_.join();
+    for (Lane& lane : lanes_) lane.thread.join();
 }
 
-JobId Engine::enqueue(Task task) {
+JobId Engine::enqueue(Lane& lane, Task task) {
     const JobId id = next_job_++;
     auto cancelled = std::make_shared<std::atomic<bool>>(false);
     open_.emplace_back(id, cancelled);
     {
         const std::scoped_lock lock(mutex_);
-        queue_.push_back({id, std::move(task), std::move(cancelled)});
+        lane.queue.push_back({id, std::move(task), std::move(cancelled)});
     }
-    wake_.notify_one();
+    wake_.notify_all();
     if (++unanswered_ == 1) Q_EMIT busyChanged(true);
     return id;
 }
 
-void Engine::work() {
+void Engine::work(Lane& lane) {
     for (;;) {
         Job job;
         {
             std::unique_lock lock(mutex_);
-            wake_.wait(lock, [this] { return stopping_ || !queue_.empty(); });
+            wake_.wait(lock, [&] { return stopping_ || !lane.queue.empty(); });
             if (stopping_) return;
-            job = std::move(queue_.front());
-            queue_.pop_front();
+            job = std::move(lane.queue.front());
+            lane.queue.pop_front();
         }
         Reply reply;
         if (!job.cancelled->load()) {

@@ -1,8 +1,9 @@
 #pragma once
-// The one worker thread: runs are made on it, and answers come back in the window's thread.
+// The worker threads: runs are made on them, and answers come back in the window's thread.
 //
 // A job is a function of nothing that changes (recordings are immutable), so no lock is needed but
 // that of the queue. Jobs are done one after another, in order; the window never waits for one.
+// Long jobs that the user has not asked for have a second thread, so that they delay no others.
 
 #include "gui/engine/text.h"
 #include "sim/experiment/explain/explanation.h"
@@ -10,6 +11,7 @@
 
 #include <QObject>
 
+#include <array>
 #include <atomic>
 #include <condition_variable>
 #include <cstdint>
@@ -60,6 +62,9 @@ struct OpenRequest {
 template <class T>
 using Answer = std::expected<T, QString>;  ///< or what a person reads about why not
 
+/// The other forms of the library's scenario with this one's ID, to be tried as fixes.
+std::vector<scenario::Scenario> variantsOf(const scenario::Scenario& story);
+
 class Engine : public QObject {
     Q_OBJECT
 
@@ -72,11 +77,12 @@ public:
     /// unless the job was cancelled. Neither may throw.
     template <class Work, class Done>
     JobId post(Work work, Done done) {
-        using Result = decltype(work(std::declval<const JobControl&>()));
-        return enqueue([work = std::move(work), done = std::move(done)](const JobControl& control) {
-            auto result = std::make_shared<Result>(work(control));
-            return [result, done]() mutable { done(std::move(*result)); };
-        });
+        return enqueue(lanes_[0], taskOf(std::move(work), std::move(done)));
+    }
+    /// The same on the second thread.
+    template <class Work, class Done>
+    JobId postAside(Work work, Done done) {
+        return enqueue(lanes_[1], taskOf(std::move(work), std::move(done)));
     }
 
     JobId open(OpenRequest request, std::function<void(Answer<RecordingPtr>)> done);
@@ -108,18 +114,30 @@ private:
         std::shared_ptr<std::atomic<bool>> cancelled;
     };
 
-    JobId enqueue(Task task);
-    void work();
+    struct Lane {
+        std::deque<Job> queue;  // under mutex_
+        std::thread thread;
+    };
+
+    template <class Work, class Done>
+    static Task taskOf(Work work, Done done) {
+        using Result = decltype(work(std::declval<const JobControl&>()));
+        return [work = std::move(work), done = std::move(done)](const JobControl& control) {
+            auto result = std::make_shared<Result>(work(control));
+            return [result, done]() mutable { done(std::move(*result)); };
+        };
+    }
+    JobId enqueue(Lane& lane, Task task);
+    void work(Lane& lane);
     void answer(const Job& job, const Reply& reply);
 
     std::mutex mutex_;
     std::condition_variable wake_;
-    std::deque<Job> queue_;                                                   // under mutex_
     std::vector<std::pair<JobId, std::shared_ptr<std::atomic<bool>>>> open_;  // window's thread
     bool stopping_ = false;                                                   // under mutex_
     JobId next_job_ = 1;
     int unanswered_ = 0;
-    std::thread thread_;
+    std::array<Lane, 2> lanes_;
 };
 
 }  // namespace brokerscope::gui

@@ -181,7 +181,8 @@ SaveResult ExportDialog::write(const QString& file) {
                                            second.scale());
                     })
         : what_->currentIndex() == space_time
-            ? shown(world_.spaceTime(), [&] { return spaceTimePicture(workspace_, size); })
+            ? shown(world_.spaceTime(),
+                    [&] { return spaceTimePicture(workspace_, size, world_.staging()); })
         : what_->currentIndex() == disk
             ? world_.disk().list()
             : stagePicture(workspace_,

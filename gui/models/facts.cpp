@@ -76,7 +76,10 @@ private:
         found_.parts.push_back({say(what), value, std::move(entity), event, {}});
         return found_.parts.back();
     }
-    Fact& add(Bilingual what, std::int64_t value) { return add(what, number(value)); }
+    /// A template, so that `{}` is an empty text and not 0.
+    Fact& add(Bilingual what, std::integral auto value) {
+        return add(what, number(static_cast<std::int64_t>(value)));
+    }
     void addNode(Bilingual what, trace::Name node) {
         add(what, name(node), nodeId(names_.text(node)));
     }

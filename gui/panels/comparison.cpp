@@ -45,6 +45,11 @@ void Comparison::withBranch(int branch) {
     use(chosen.recording, toQt(chosen.name));
 }
 
+void Comparison::withRun(const RecordingPtr& second, const QString& title) {
+    again_ = [this] { stop(); };
+    use(second, title);
+}
+
 void Comparison::withSettings(const std::vector<std::string>& sets, const QString& title) {
     make(
         [sets](const sim::Recording& first, const JobControl& control) {

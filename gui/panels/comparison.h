@@ -26,6 +26,8 @@ public:
     /// another branch.
     void withVariant(const std::string& name, const std::string& variant);
     void withBranch(int branch);
+    /// With a run that is already made. An action in the first run ends this comparison.
+    void withRun(const RecordingPtr& second, const QString& title);
     /// With the same run under other settings (sim/teach/actions/other_settings.h), called `title`.
     void withSettings(const std::vector<std::string>& sets, const QString& title);
     void stop();

@@ -35,10 +35,17 @@ sim::scene::DrawList stagePicture(Workspace& workspace, sim::scene::Size size,
     return sim::stage::draw(playback.moment(), look, options);
 }
 
-sim::scene::DrawList spaceTimePicture(Workspace& workspace, sim::scene::Size size) {
+sim::scene::DrawList spaceTimePicture(Workspace& workspace, sim::scene::Size size,
+                                      const sim::stage::Options& options) {
     if (!workspace.isOpen()) return ground(workspace, size);
+    // The record that is followed has priority over the zoom.
+    std::string partition = options.zoom;
+    constexpr std::string_view kind = "record:";
+    if (const auto lit = workspace.lit().lower_bound(kind);
+        lit != workspace.lit().end() && lit->starts_with(kind))
+        partition = lit->substr(kind.size(), lit->find('@') - kind.size());
     return sim::scene::space_time(workspace.playback()->moment(), workspace.look(size),
-                                  workspace.playback()->story());
+                                  workspace.playback()->story(partition));
 }
 
 sim::scene::DrawList loadPicture(Workspace& workspace, sim::scene::Size size,

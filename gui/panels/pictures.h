@@ -23,7 +23,8 @@ SharedScale scaleOf(const sim::scene::Moment& first, const sim::scene::Moment& s
 sim::scene::DrawList stagePicture(Workspace& workspace, sim::scene::Size size,
                                   const sim::stage::Options& options = {},
                                   StageForm form = StageForm::cluster, SharedScale scale = {});
-sim::scene::DrawList spaceTimePicture(Workspace& workspace, sim::scene::Size size);
+sim::scene::DrawList spaceTimePicture(Workspace& workspace, sim::scene::Size size,
+                                      const sim::stage::Options& options);
 /// `beside`: the other run of a comparison.
 sim::scene::DrawList loadPicture(Workspace& workspace, sim::scene::Size size,
                                  sim::scene::LoadRun beside = {});

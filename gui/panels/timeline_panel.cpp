@@ -130,8 +130,12 @@ TimelinePanel::Seen& TimelinePanel::noteCursor() {
 
 sim::scene::TimelineState TimelinePanel::state() {
     Seen& seen = noteCursor();
-    sim::scene::TimelineState state = seen.all->timeline(
-        *workspace_.playback(), acting_ ? sim::Future::faults : sim::Future::hidden, seen.reached);
+    sim::scene::TimelineState state =
+        seen.all->timeline(*workspace_.playback(),
+                           acting_                                  ? sim::Future::faults
+                           : !in_lesson_ && workspace_.revealsAll() ? sim::Future::shown
+                                                                    : sim::Future::hidden,
+                           seen.reached);
     seen.marks = state.marks;
     if (rows() == 1) return state;
     const core::Instant reached = state.horizon;

@@ -22,6 +22,8 @@ public:
     /// During a challenge, the future can be clicked. Only the current branch is shown, so that the
     /// stage keeps its size.
     void setActing(bool acting);
+    /// A lesson shows only what has been played.
+    void setInLesson(bool in_lesson) { in_lesson_ = in_lesson; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -48,6 +50,7 @@ private:
     Commands& commands_;
     Canvas* canvas_;
     std::vector<Seen> seen_;  // by branch
+    bool in_lesson_ = false;
     bool acting_ = false;
 };
 

@@ -82,7 +82,8 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
 
     const auto together = [this] { return !stage_->isHidden() && !logs_->isHidden(); };
     stage_->setSource([this](sim::scene::Size size) {
-        const sim::stage::Options& options = choices_.options();
+        sim::stage::Options options = choices_.options();
+        options.counts_are_buttons = counts_are_buttons_;
         return stagePicture(workspace_, size,
                             options.tool ? acting_->aim().with_targets(options) : options, form(),
                             second_->scale());
@@ -90,8 +91,9 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
     logs_->setSource([this, together](sim::scene::Size size) {
         return logsPicture(workspace_, size, logs_view_, together(), second_->scale());
     });
-    space_time_->setSource(
-        [this](sim::scene::Size size) { return spaceTimePicture(workspace_, size); });
+    space_time_->setSource([this](sim::scene::Size size) {
+        return spaceTimePicture(workspace_, size, choices_.options());
+    });
     load_->setSource(
         [this](sim::scene::Size size) { return loadPicture(workspace_, size, second_->load()); });
     disk_->setSource([this](sim::scene::Size size) {
@@ -302,6 +304,11 @@ void WorldPanel::setStaging(const sim::stage::Options& step) {
     restage();
 }
 
+void WorldPanel::setCountsAreButtons(bool are_buttons) {
+    counts_are_buttons_ = are_buttons;
+    stage_->refresh();
+}
+
 sim::stage::Options WorldPanel::staging() const {
     sim::stage::Options options = choices_.options();
     options.has_controls = false;
@@ -310,6 +317,7 @@ sim::stage::Options WorldPanel::staging() const {
 }
 
 void WorldPanel::restage() {
+    space_time_->refresh();
     stage_->refresh();
     second_->setStaging(staging());
 }

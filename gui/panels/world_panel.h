@@ -59,6 +59,7 @@ public:
     bool pressControl(const std::string& id);
     /// What a lesson's step shows on the stage.
     void setStaging(const sim::stage::Options& step);
+    void setCountsAreButtons(bool are_buttons);
     /// With the user's own choices, for a picture that takes no clicks.
     sim::stage::Options staging() const;
     const sim::scene::LogsOptions& logsView() const { return logs_view_; }
@@ -103,6 +104,7 @@ private:
     SecondWorld* second_;
     sim::stage::Choices choices_;
     Acting* acting_ = nullptr;
+    bool counts_are_buttons_ = false;
     QLabel* first_title_;
     QLabel* second_title_;
     QString first_name_;  ///< what the titles say beside the time

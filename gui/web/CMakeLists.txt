@@ -13,8 +13,8 @@ target_link_options(engine PRIVATE -O1 -g0 -sASSERTIONS=0 -Wl,--compress-relocat
 foreach(library sim_app_web sim_experiment_audit sim_experiment_explain sim_experiment_fault_search
         sim_experiment_generate sim_experiment_remedy sim_experiment_rerun sim_experiment_sweep
         sim_session sim_session_inspect sim_teach_actions sim_teach_lesson_challenge
-        sim_teach_lesson_model sim_teach_lesson_play sim_teach_playback sim_teach_sandbox_model
-        sim_teach_sandbox_screen sim_tell_export sim_tell_report sim_tell_scene)
+        sim_teach_lesson_model sim_teach_lesson_play sim_teach_playback sim_teach_problems
+        sim_teach_sandbox_model sim_teach_sandbox_screen sim_tell_export sim_tell_report sim_tell_scene)
     target_compile_options(${library} PRIVATE -Oz)
 endforeach()
 # These touch every byte of every record. At -Os, a vector of bytes is filled one byte at a time.

@@ -80,7 +80,30 @@ export interface Lesson {
   next?: { id: string, title: string }
 }
 
+export interface ProblemDetails {
+  headline: string
+  check: string
+  names: string
+  records: string[]
+  /** `tested` is empty if there is no fix to apply. */
+  diagnosis?: {
+    cause: string, advice: string, tested: string
+    steps: { event: number, time: string, text: string }[]
+  }
+}
+
+export interface Problems {
+  titles: string[]
+  account: string[]
+  chosen?: number
+  details?: ProblemDetails
+  /** The result of the fix that this run has. */
+  applied?: string
+}
+
 export interface Run {
+  problems: Problems
+  isComparing: boolean
   title: string
   summary: string
   variant: string
@@ -97,6 +120,8 @@ export interface State {
   playback?: Playback
   lesson?: Lesson
   run?: Run
+  /** The last step of the chosen problem that has happened. */
+  step?: number
   place?: Place
   answers?: string
 }

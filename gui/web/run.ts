@@ -1,10 +1,11 @@
-// The page of a run: its picture, and next to it what it is about, its verdict and its explanation.
+// The page of a run: its picture, and next to it its problems, its verdict and its explanation.
 
 import { sandboxButton, showSaving } from './actions.js'
 import type { App } from './app.js'
 import type { Page } from './page.js'
 import { button, choice, fill, h } from './dom.js'
 import { say } from './preferences.js'
+import { ProblemsPanel } from './problems.js'
 import type { Explanation, Place, Question, Run } from './protocol.js'
 import { Stage } from './stage.js'
 
@@ -12,16 +13,19 @@ export class RunPage implements Page {
   readonly element: HTMLElement
   readonly stage: Stage
   private readonly bar = h('div', 'bar')
+  private readonly problems: ProblemsPanel
   private readonly about = h('div')
   private readonly explanation = h('div', 'explanation')
 
   constructor(private readonly app: App, private readonly place: Place, question?: Question) {
     this.stage = new Stage(app)
+    this.problems = new ProblemsPanel(app, check => void this.explain({ check }))
     this.element = h('main', 'run', this.bar, this.stage.element, this.stage.transport,
-      h('aside', { tabIndex: 0 }, this.about, this.explanation))
-    this.stage.onState = ({ run }) => {
+      h('aside', { tabIndex: 0 }, this.problems.element, this.about, this.explanation))
+    this.stage.onState = ({ run, step }) => {
+      if (run) this.show(run)
+      this.problems.markStep(step)
       if (!run) return
-      this.show(run)
       if (question) void this.explain(question)
       question = undefined
     }
@@ -40,12 +44,13 @@ export class RunPage implements Page {
         say('Variant', '变体'), variants.map(({ title }) => title),
         variants.findIndex(({ id }) => id === run.variant),
         chosen => void this.app.go({ ...this.place, variant: variants[chosen].id, at: 0 })),
+      run.isComparing && button(say('End the comparison', '结束对比'),
+        () => void this.app.command({ do: 'press', entity: 'button:cancel' })),
       sandboxButton(this.app),
-      button(say('Save…', '保存…'), () => showSaving(this.app, false)),
-      button(say('Explain', '解释'), () => void this.explain({}), 'primary'))
+      button(say('Save…', '保存…'), () => showSaving(this.app, false)))
+    this.problems.show(run.problems, run)
     fill(this.about,
       run.notice && h('p', 'error', run.notice),
-      h('p', '', run.summary),
       h('details', '', h('summary', '', say('Verdict: ', '结论：'), h('b', '', run.verdict)),
         h('pre', '', run.report)))
     fill(this.explanation)

@@ -77,9 +77,23 @@ await runTests(site, {
       await entity(page, 'button:disk-find').waitFor()
     }),
 
+  'a run opens on its problem, whose fix can be compared and applied': () =>
+    site.visit('#scenario=loss-acks1-crash', desktop, async page => {
+      await page.locator('.cause', { hasText: 'acks=1' }).waitFor()
+      await shoot(page, 'problem')
+      await page.locator('.step').first().click()
+      await page.locator('.step[aria-current]:first-of-type').waitFor()
+      await button(page, 'Side by side').click()
+      await button(page, 'End the comparison').click()
+      await button(page, 'Apply and replay').click()
+      await page.locator('.applied', { hasText: /lost-acked goes from \d+ to 0/ }).waitFor()
+      assert.equal(await page.getByText(/acknowledged records? lost/).count(), 0)
+    }),
+
   'a sentence of an explanation goes to its event': () =>
     site.visit('#scenario=dup-lost-response', desktop, async page => {
-      await button(page, 'Explain').click()
+      await page.locator('.cause').waitFor()
+      await button(page, 'All reruns and Kafka’s logs').click()
       await page.locator('.sentence', { hasText: 'to orders/0 at offset 3' }).click()
       await page.locator('.event b', { hasText: '0.136 s' }).waitFor()
       await shoot(page, 'explain')

@@ -122,7 +122,8 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
                                         : scene::LogsOptions{.partition = same_partition(
                                                                  logs_.partition, reel_->moment(),
                                                                  reel.moment())});
-        case View::space_time: return scene::space_time(reel.moment(), look, reel.story());
+        case View::space_time:
+            return scene::space_time(reel.moment(), look, reel.story(staging_.options().zoom));
         case View::load:
             return scene::load_chart(reel.load(), look,
                                      other != nullptr ? other->load() : scene::LoadRun{});
@@ -136,6 +137,7 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
     }
     stage::Options options = aim().with_targets(staging_.options());
     options.has_controls = is_first && !context_.is_slide;
+    options.counts_are_buttons = counts_are_buttons_;
     if (!is_first) options.tool.reset();
     if (recording()->was_served()) options.tools.emplace();
     return stage::draw(reel.moment(), look, options);

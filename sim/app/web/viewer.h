@@ -48,6 +48,8 @@ public:
     const RecordingPtr& recording() const { return reel_->shared(); }
     /// Continues with another recording, at `time`.
     void show(RecordingPtr recording, core::Instant time = {});
+    /// The same, and undo returns to the present one.
+    void branch(RecordingPtr recording, core::Instant time);
     /// Null ends the comparison. The caller moves `beside()`.
     void compare_with(const RecordingPtr& recording, std::string first, std::string second);
     Reel* beside() { return beside_.get(); }
@@ -58,6 +60,7 @@ public:
     void set_focus(EntityIds focus, EntityIds kept, bool finds);
     void set_refusal(ActionRule refusal) { refusal_ = std::move(refusal); }
     void set_staging(const stage::Options& staging) { staging_.follow(staging); }
+    void make_counts_buttons() { counts_are_buttons_ = true; }
 
     Frame frame(scene::Size size, double bar_width);
     /// Moving in time, choosing a view, pressing on a picture, actions and undo. Nothing if
@@ -94,6 +97,7 @@ private:
     stage::Choices staging_;
     std::vector<std::pair<RecordingPtr, Position>> earlier_;
     View view_ = View::stage;
+    bool counts_are_buttons_ = false;
     Future future_ = Future::shown;
     EntityIds focus_, kept_;
     ActionRule refusal_;

@@ -190,11 +190,15 @@ Reply Viewer::perform(const Act& act, std::string_view way) {
     RecordingPtr made = Recording::act(*recording(), now.time, choice->action, choice->end,
                                        context_.working({"Simulating…", "正在模拟…"}));
     if (!made->complaint().empty()) return std::unexpected(made->complaint());
-    earlier_.emplace_back(recording(), now);
     // The action happens a nanosecond after the playhead.
-    show(std::move(made), now.time + core::nanoseconds(1));
+    branch(std::move(made), now.time + core::nanoseconds(1));
     reel_->play();
     return Json::object();
+}
+
+void Viewer::branch(RecordingPtr recording, core::Instant time) {
+    earlier_.emplace_back(reel_->shared(), reel_->position());
+    show(std::move(recording), time);
 }
 
 void Viewer::undo() {

@@ -61,7 +61,10 @@ private:
         const cause::Rerun original =
             cause::measure_trace(what_.reader, run_.scenario, what_.report);
         const std::vector<cause::Harm> harms = harms_of(original.outcome);
-        const auto chosen = choose_problem(original.outcome, harms, question_.check);
+        std::vector<cause::Harm> candidates = harms;
+        if (const std::size_t place = question_.position.value_or(0); place < harms.size())
+            candidates.insert(candidates.begin(), harms[place]);
+        const auto chosen = choose_problem(original.outcome, candidates, question_.check);
         if (!chosen) return std::unexpected(chosen.error());
         std::optional<Problem> problem = *chosen;
         const std::vector<Sentence> idle = explain_vacuous_faults(what_, words_);

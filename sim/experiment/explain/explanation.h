@@ -173,6 +173,8 @@ struct Question {
     std::string record;  ///< `shop/7`: its life, instead of a harm
     std::string language = "en";
     bool is_brief = false;  ///< skip the work for what `to_brief_text` does not show
+    /// Where several harms have the name `check`: the position of one in `Explanation::groups`.
+    std::optional<std::size_t> position = {};
 };
 
 /// Error: a sentence about a check or record that does not exist.

@@ -119,9 +119,9 @@ stage::Transport transport_of(const Playhead& playhead, scene::TimelineState tim
         .is_at_start = playhead.at_start(),
         .is_at_end = playhead.at_end(),
         .speed = playhead.express() ? 0 : Playhead::hop_seconds_default / playhead.hop_seconds(),
-        .pace = playhead.skipping()         ? " ▶▶"
-                : playhead.in_slow_motion() ? " ×⅓"
-                                            : ""};
+        .pace = playhead.skipping() || playhead.hurries() ? " ▶▶"
+                : playhead.in_slow_motion()               ? " ×⅓"
+                                                          : ""};
 }
 
 bool press_transport(Playhead& playhead, const scene::TimelineState& timeline,

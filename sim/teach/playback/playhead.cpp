@@ -1,5 +1,6 @@
 #include "sim/teach/playback/playhead.h"
 
+#include "sim/tell/scene/partition_nodes.h"
 #include "sim/tell/scene/space_time.h"
 #include "sim/tell/scene/visible.h"
 
@@ -129,13 +130,22 @@ const scene::Ownership& Playhead::ownership() {
     return *ownership_;
 }
 
-std::vector<trace::Event> Playhead::story() {
+std::vector<trace::Event> Playhead::story(std::string_view partition) {
     constexpr std::size_t shown_max = 400;
     constexpr std::size_t looked_at_max = 20'000;
+    const std::vector<trace::Name> nodes = scene::nodes_of(partition, moment());
+    const auto is_among = [&](const trace::Event& event) {
+        const auto has = [&](trace::Name node) { return std::ranges::count(nodes, node) > 0; };
+        const auto* sent = std::get_if<trace::MessageSent>(&event.payload);
+        const auto* delivered = std::get_if<trace::MessageDelivered>(&event.payload);
+        return nodes.empty() || (has(event.node) && (sent == nullptr || has(sent->to)) &&
+                                 (delivered == nullptr || has(delivered->from)));
+    };
     std::vector<trace::Event> events;
     const std::size_t end = std::max(first_place_, place_ - std::min(place_, looked_at_max));
     for (std::size_t place = place_; place > end && events.size() < shown_max; --place)
-        if (const trace::Event& event = reader_.at(place - 1); scene::is_in_space_time(event))
+        if (const trace::Event& event = reader_.at(place - 1);
+            scene::is_in_space_time(event) && is_among(event))
             events.push_back(event);
     std::ranges::reverse(events);
     return events;

@@ -62,7 +62,8 @@ public:
     /// What pictures are a function of; valid until the cursor moves.
     scene::Moment moment();
     /// The last events up to the cursor that have a place in the picture of space and time.
-    std::vector<trace::Event> story();
+    /// With a `partition`, such as `orders/0`, only those among its nodes.
+    std::vector<trace::Event> story(std::string_view partition = {});
     /// What arrived and was processed, of the whole run; made when it is first asked for.
     scene::LoadRun load();
     /// Who consumed which partition when, in the whole run; computed on first use.
@@ -101,6 +102,11 @@ public:
     /// Plays to `stop`, which becomes the horizon, at `pace` times the ordinary speed, and pauses
     /// there with `on_reached_stop`.
     void play_to(const Position& stop, double pace = 1);
+    /// Play then speeds up as far as needed to reach the last of these times within about 40 s at
+    /// the default speed. Each gets an equal share of that. Pre: they ascend.
+    void set_landmarks(std::vector<core::Instant> times);
+    /// On the way to a landmark, faster than the speed says.
+    bool hurries() const { return leg_end_ && pace_ > 1; }
     /// What one hop (the scenario's usual link latency) takes on the screen, in seconds.
     double hop_seconds() const { return hop_seconds_; }
     void set_hop_seconds(double seconds);
@@ -148,6 +154,8 @@ private:
     core::Instant next_visible_time() const;
     core::Duration virtually(double seconds) const;
     void run_express(double seconds);
+    std::vector<double> gaps_until(core::Instant end, double hop_seconds);
+    void plan_leg();
 
     std::shared_ptr<const Recording> recording_;
     TraceReader reader_;
@@ -166,6 +174,8 @@ private:
     core::Instant furthest_;
     std::optional<Position> horizon_;
     bool to_stop_ = false;
+    std::vector<core::Instant> landmarks_;
+    std::optional<core::Instant> leg_end_;  // the landmark that `pace_` is for
     core::Duration hop_;
     double hop_seconds_ = hop_seconds_default;
     double pace_ = 1;

@@ -1,6 +1,7 @@
 // How fast the cursor moves while it plays: an ordinary hop in 1.2 s, slower round what is new,
 // quickly through gaps in which nothing is to be seen.
 
+#include "core/base/assert.h"
 #include "sim/teach/playback/playhead.h"
 #include "sim/tell/scene/visible.h"
 
@@ -26,6 +27,7 @@ constexpr double express_seconds = 4;
 constexpr double way_seconds = 20;
 constexpr double way_seconds_slow = 40;
 constexpr double way_seconds_express = 6;
+constexpr double landmarks_seconds = 40;
 
 /// Pre: it is not negative.
 core::Duration nearest_duration(double nanoseconds) {
@@ -37,10 +39,7 @@ double seconds_of(core::Duration duration) { return static_cast<double>(duration
 
 /// The pace at which a way with these gaps (seconds of the screen at pace 1) ends in time: at least
 /// `pace`, and more where requests never cease, so that there is nothing to skip.
-double bounded_pace(const std::vector<double>& gaps, double pace) {
-    const double longest = pace > 1   ? way_seconds_express
-                           : pace < 1 ? way_seconds_slow
-                                      : way_seconds;
+double bounded_pace(const std::vector<double>& gaps, double pace, double longest) {
     const auto seconds = [&] {
         double sum = 0;
         for (const double gap : gaps) sum += std::min(gap / pace, gap_shortest);
@@ -109,6 +108,7 @@ void Playhead::stop() {
 void Playhead::pause() {
     const bool moving = skipping_ || slow_;
     to_stop_ = false;
+    leg_end_.reset();
     pace_ = 1;
     stop();
     if (moving) on_speed_changed();
@@ -121,17 +121,45 @@ void Playhead::toggle() {
         play();
 }
 
-void Playhead::play_to(const Position& stop, double pace) {
-    set_horizon(stop);
+/// Between the visible events ahead, in seconds of the screen.
+std::vector<double> Playhead::gaps_until(core::Instant end, double hop_seconds) {
     std::vector<double> gaps;
     core::Instant last = time_;
     for (auto next = std::lower_bound(visible_.begin(), visible_.end(), place_);
          next != visible_.end() && *next < place_limit_; ++next) {
         const core::Instant time = reader_.at(*next).time;
-        gaps.push_back(seconds_of(time - last) / seconds_of(hop_) * hop_seconds_);
+        if (time > end) break;
+        gaps.push_back(seconds_of(time - last) / seconds_of(hop_) * hop_seconds);
         last = time;
     }
-    pace_ = bounded_pace(gaps, std::clamp(pace, 0.01, 100.0));
+    return gaps;
+}
+
+void Playhead::set_landmarks(std::vector<core::Instant> times) {
+    ASSERT(std::ranges::is_sorted(times));
+    landmarks_ = std::move(times);
+    if (std::exchange(leg_end_, std::nullopt)) pace_ = 1;
+}
+
+void Playhead::plan_leg() {
+    if (to_stop_ || (leg_end_ && clock_ < *leg_end_)) return;
+    const auto next = std::ranges::upper_bound(landmarks_, clock_);
+    leg_end_.reset();
+    pace_ = 1;
+    if (next == landmarks_.end()) return;
+    leg_end_ = *next;
+    pace_ = bounded_pace(gaps_until(*next, hop_seconds_default), 1,
+                         landmarks_seconds / static_cast<double>(landmarks_.size()));
+}
+
+void Playhead::play_to(const Position& stop, double pace) {
+    set_horizon(stop);
+    leg_end_.reset();
+    pace_ = bounded_pace(gaps_until(core::Instant::never(), hop_seconds_),
+                         std::clamp(pace, 0.01, 100.0),
+                         pace > 1   ? way_seconds_express
+                         : pace < 1 ? way_seconds_slow
+                                    : way_seconds);
     if (at_end()) {
         pause();
         on_reached_stop();
@@ -220,6 +248,7 @@ void Playhead::advance(double seconds) {
     if (express_) run_express(seconds);
     // A stretch a visible event, and some more at the edges of slow motion: a bound for storms.
     for (int i = 0; !express_ && seconds > 0 && !at_end() && i < 10'000; ++i) {
+        plan_leg();
         const Stretch now = stretch();
         skipping_ = now.skips;
         slow_ = now.slow;

@@ -74,16 +74,23 @@ std::string harm_name(const Harm& harm, std::string_view language) {
     return for_count(row->words, 1, language);
 }
 
+std::string harm_id(Harm::Kind kind, Check check) {
+    if (kind == Harm::Kind::finding) return std::string(check_name(check));
+    std::string id = harm_name({.kind = kind}, "en");
+    std::ranges::replace(id, ' ', '-');
+    return id;
+}
+
 std::vector<OtherHarm> other_harms(const HarmCounts& counts, std::string_view language) {
     std::vector<OtherHarm> all;
-    const auto add = [&](std::int64_t count, const auto& row) {
+    const auto add = [&](std::int64_t count, const auto& row, Harm::Kind kind, Check check) {
         if (count > 0)
-            all.push_back(
-                {fmt::format("{} {}", count, for_count(row.words, count, language)), row.is_minor});
+            all.push_back({fmt::format("{} {}", count, for_count(row.words, count, language)),
+                           row.is_minor, harm_id(kind, check)});
     };
-    for (const KindWords& row : kind_words) add(counts.*row.count, row);
+    for (const KindWords& row : kind_words) add(counts.*row.count, row, row.kind, {});
     for (const CheckWords& row : check_words)
-        add(counts.findings[std::to_underlying(row.check)], row);
+        add(counts.findings[std::to_underlying(row.check)], row, Harm::Kind::finding, row.check);
     std::ranges::stable_sort(all, {}, &OtherHarm::is_minor);
     return all;
 }

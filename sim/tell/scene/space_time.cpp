@@ -79,6 +79,14 @@ std::string ranges_text(std::vector<RecordId> records, const trace::NameTable& n
     return fmt::format("{}", fmt::join(ranges, ", "));
 }
 
+/// `dispatch-12` as `di-12`: names that differ at all mostly do so in their numbers.
+std::string shortened(std::string name, const TextStyle& style, double width) {
+    for (std::size_t dash = name.rfind('-');
+         dash != std::string::npos && dash > 1 && text_width(name, style) > width;)
+        name.erase(--dash, 1);
+    return name;
+}
+
 double overlap(const Rect& a, const Rect& b) {
     const double width = std::min(a.right(), b.right()) - std::max(a.x, b.x);
     const double height = std::min(a.bottom(), b.bottom()) - std::max(a.y, b.y);
@@ -183,6 +191,9 @@ private:
             if (!client.producer) add(client.id);
         for (const scenario::Controller& one : moment_.scenario.cluster.controllers)
             if (appears(one.id)) add(one.id);
+        // Where names would not fit, only the nodes that do something keep their lifelines.
+        if (head_.width < text_ * 5 * static_cast<double>(columns_.size()))
+            std::erase_if(columns_, [&](const Lifeline& one) { return !appears(one.node); });
         // The last column has words at its right as the others have.
         const double step =
             head_.width / static_cast<double>(std::max<std::size_t>(columns_.size(), 1));
@@ -261,7 +272,7 @@ private:
                     .hatch = runs ? Hatch::none : Hatch::diagonal,
                     .hatch_colour = faded(theme_.offline, 0.5)},
                    pen(theme_.edge), entity);
-        easel_.text(rect, column.node, style, entity);
+        easel_.text(rect, shortened(column.node, style, width), style, entity);
     }
 
     void paint_clock(const Row& row) {
@@ -375,9 +386,10 @@ private:
         const double begin = *y_at(event.time);
         double end = over ? y_at(flight->ended).value_or(now_) : now_;
         if (end <= begin) end = begin + pitch_ * 0.35;
-        const double part = over && !lost ? 1 : 0.5;
+        // Between two lifelines, so that it cannot seem to have arrived at another node.
+        const double short_by = over && !lost ? 0 : std::copysign(step_ / 2, to->x - from->x);
         const Point a{from->x, begin};
-        const Point b{from->x + (to->x - from->x) * part, lost || over ? end : (begin + end) / 2};
+        const Point b{to->x - short_by, lost || over ? end : (begin + end) / 2};
         const bool request = sent->kind == trace::Kind::request;
         std::string what(core::to_string(sent->api));
         what += request ? load_of(*sent) : std::string(easel_.say({" response", " 响应"}));

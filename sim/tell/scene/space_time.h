@@ -6,7 +6,7 @@
 //   what takes microseconds and what takes seconds is equally easy to read; the clock stands at the
 //   left. The last row is the latest; what does not fit above is left out, and said so.
 //
-//   arrow             a request; thin: its answer      × half way   it was lost
+//   arrow             a request; thin: its answer      × before its goal   it was lost
 //   broken line       it is on its way                 dot, words   something happened in a node
 //   dashed column     no process                       Fetch requests are not drawn, their answers
 //   are

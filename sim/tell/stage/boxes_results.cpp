@@ -66,6 +66,15 @@ private:
         constexpr std::size_t searched_max = 4096;
         const auto all = source_.history.handled.of({reader_.name, partition}, source_.now());
         count_ += std::ssize(all);
+        // An aborted transaction undoes its work, and the processor goes back to do it again.
+        if (const scenario::ConsumerSpec* spec = source_.spec(reader_);
+            spec != nullptr && spec->process.commit.when == scenario::Commit::When::in_transaction) {
+            core::Offset furthest{-1};
+            for (const Handled& one : all) {
+                if (one.value.offset <= furthest) ++redone_;
+                furthest = std::max(furthest, one.value.offset);
+            }
+        }
         std::size_t left = std::min(
             all.size(), source_.emphasis.records.empty() ? Shelf::cards_max : searched_max);
         for (const Handled& one : all.last(left))
@@ -76,6 +85,9 @@ private:
         const scenario::ConsumerSpec* spec = source_.spec(reader_);
         if (spec == nullptr || !spec->process.given)
             return pad_.say("Read: {}", "已读取：{}", count_);
+        if (spec->process.effect.empty() && redone_ > 0)
+            return pad_.say("Processed: {}, redone: {}", "已处理：{}，重做：{}", count_ - redone_,
+                            redone_);
         if (spec->process.effect.empty() || (source_.is_live && reader_.is_share))
             return pad_.say("Processed: {}", "已处理：{}", count_);
         return pad_.say("Side effects ({}): {}", "业务效果（{}）：{}",
@@ -126,6 +138,7 @@ private:
     std::vector<const Harm*> skipped_;
     std::map<std::pair<trace::EventId, core::Offset>, const Harm*> harmed_;
     std::int64_t count_ = 0;
+    std::int64_t redone_ = 0;
     std::int64_t skips_ = 0;
 };
 

@@ -40,8 +40,9 @@ double draw_headline_buttons(Pad& pad, Rect line, const Options& options) {
     return line.x + width;
 }
 
-void draw_score(Pad& pad, Rect line, const HarmCounts& harm) {
+void draw_score(Pad& pad, Rect line, const HarmCounts& harm, bool has_buttons) {
     struct Score {
+        std::string id;
         std::string text;
         std::int64_t count = 0;
         std::optional<HarmSign> sign;
@@ -55,12 +56,13 @@ void draw_score(Pad& pad, Rect line, const HarmCounts& harm) {
     std::vector<Score> scores;
     // A direct call counts as acked too, which would mislead.
     if (pad.source.cast.services.empty())
-        scores.push_back({pad.say("{} acked", "{} 已确认", acked), acked, {}});
+        scores.push_back({"acked", pad.say("{} acked", "{} 已确认", acked), acked, {}});
     if (waiting > 0)
-        scores.insert(scores.begin(), {pad.say("{} pending", "{} 发送中", waiting), waiting, {}});
+        scores.insert(scores.begin(),
+                      {"pending", pad.say("{} pending", "{} 发送中", waiting), waiting, {}});
     if (harm.failed > 0)
         scores.push_back(
-            {pad.say("{} failed", "{} 失败", harm.failed), harm.failed, HarmSign::lost});
+            {"failed", pad.say("{} failed", "{} 失败", harm.failed), harm.failed, HarmSign::lost});
     std::string description = pad.say("acked {}, lost {}, duplicated {}, out of order {}",
                                       "已确认 {}，丢失 {}，重复 {}，乱序 {}", acked, harm.lost,
                                       harm.duplicated, harm.out_of_order);
@@ -69,14 +71,15 @@ void draw_score(Pad& pad, Rect line, const HarmCounts& harm) {
     for (int shown = 0; const scene::OtherHarm& other : scene::other_harms(harm, pad.language)) {
         description += pad.say(", {}", "，{}", other.text);
         if (other.is_minor ? harm.any() || shown > 0 : shown > 1) continue;
-        scores.insert(
-            scores.end() - shown++,
-            {other.text, 1, other.is_minor ? std::nullopt : std::optional(HarmSign::other)});
+        scores.insert(scores.end() - shown++,
+                      {other.id, other.text, 1,
+                       other.is_minor ? std::nullopt : std::optional(HarmSign::other)});
     }
-    for (const auto& [sign, count] : {std::pair(HarmSign::lost, harm.lost),
-                                      {HarmSign::duplicate, harm.duplicated},
-                                      {HarmSign::out_of_order, harm.out_of_order}})
-        scores.push_back({fmt::format("{} {}", count, pad.harm_word(sign)), count,
+    for (const auto& [id, sign, count] :
+         {std::tuple("lost", HarmSign::lost, harm.lost),
+          {"duplicated", HarmSign::duplicate, harm.duplicated},
+          {"out-of-order", HarmSign::out_of_order, harm.out_of_order}})
+        scores.push_back({id, fmt::format("{} {}", count, pad.harm_word(sign)), count,
                           count > 0 ? std::optional(sign) : std::nullopt});
     const auto width_of = [&](const Score& score) {
         return text_width(score.text, pad.bold(15)) + (score.sign ? 44 : 16);
@@ -95,6 +98,8 @@ void draw_score(Pad& pad, Rect line, const HarmCounts& harm) {
     for (const Score& score : scores) {
         const Rect rect{x + 4, line.y, width_of(score) - 4, line.height};
         const double lead = score.sign ? 22 : 0;
+        if (has_buttons)
+            pad.begin(EntityKind::button, "button:count:" + score.id, rect, score.text, {});
         if (score.sign) {
             pad.sketch.box(rect, 9, {pad.theme.harm_tint}, {pad.theme.harm, 2});
             scene::draw_harm_sign(pad.sketch, {rect.x + 16, rect.centre().y}, 9, *score.sign,

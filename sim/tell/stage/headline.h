@@ -12,6 +12,6 @@ std::vector<Tool> tools_of(const Options& options);
 /// Returns where its buttons end.
 double draw_headline_buttons(Pad& pad, Rect line, const Options& options);
 /// From the right edge of `line`. Where it is narrow, the zeros go first.
-void draw_score(Pad& pad, Rect line, const HarmCounts& harm);
+void draw_score(Pad& pad, Rect line, const HarmCounts& harm, bool has_buttons);
 
 }  // namespace brokerscope::sim::stage

@@ -76,6 +76,9 @@ struct Options {
     std::optional<std::vector<Tool>> tools = {};
     std::optional<Tool> tool = {};
     std::set<std::string, std::less<>> targets = {};  ///< the nodes that `tool` can be used on
+    std::vector<scenario::RecordName> marked = {};  ///< get a ring wherever a card shows their harm
+    bool zoom_hides_clients = false;                ///< of other topics
+    bool counts_are_buttons = false;                ///< each is `button:count:NAME`
 
     void set(Layer layer, bool is_on);
     /// False: the entity is none of the stage's own controls.

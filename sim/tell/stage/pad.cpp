@@ -113,6 +113,7 @@ void Pad::card(Rect rect, const Card& card) {
                                            card.record.number.value, card.node);
     const std::string id = source.card_entity(card.record, usual, card.place);
     if (source.emphasis.ringed.contains(id) ||
+        (card.sign && source.emphasis.marked.contains(card.record)) ||
         (id.starts_with("record:") && source.is_ringed(card.record, card.sign.has_value())))
         scene::draw_attention(sketch, rect, theme);
     std::string state = card.state;

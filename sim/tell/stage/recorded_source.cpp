@@ -5,6 +5,7 @@
 #include "sim/judge/view/history_writer.h"
 #include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/membership.h"
+#include "sim/tell/scene/partition_nodes.h"
 #include "sim/tell/scene/timeline.h"
 #include "sim/tell/stage/stage.h"
 
@@ -42,7 +43,10 @@ void RecordedSource::cast_nodes(const scene::Look& look) {
     for (const scenario::Controller& one : scenario.cluster.controllers)
         cast.controllers.push_back(one.id);
     for (const scenario::Service& service : scenario.services) cast.services.push_back(service.id);
+    const std::string topic = options_.zoom.substr(0, options_.zoom.rfind('/'));
+    const bool hides_clients = options_.zoom_hides_clients && scenario.topic(topic) != nullptr;
     for (const scenario::Client& client : scenario.clients) {
+        if (hides_clients && !scene::uses_topic(client, topic)) continue;
         // An instance that may be added later would tell the future.
         if (const std::string id = "node:" + client.id;
             client.dormant && node(client.id) == nullptr && !look.focus.contains(id) &&
@@ -92,6 +96,8 @@ void RecordedSource::emphasize(const scene::Look& look, const Options& options) 
             focus_.insert({name(record.client), trace::RecordNumber{record.number}});
     for (const scenario::RecordName& record : options.records)
         emphasis.records.insert({name(record.client), trace::RecordNumber{record.number}});
+    for (const scenario::RecordName& record : options.marked)
+        emphasis.marked.insert({name(record.client), trace::RecordNumber{record.number}});
     for (const trace::Partition partition : partitions()) {
         if (text(partition) == options.zoom) emphasis.zoom = partition;
         const std::string prefix = fmt::format("record:{}@", text(partition));

@@ -193,7 +193,7 @@ void ReplicaCell::draw_synced() {
         pad_.sketch.line({card.x - 2, card.bottom() + 3}, {card.right() + 2, card.bottom() + 3},
                          is_synced ? scene::Pen{pad_.theme.ink, 3.5}
                                    : scene::Pen{pad_.theme.edge, 2, scene::Dash::dotted});
-        note(i, is_synced ? pad_.say("on disk", "已落盘") : pad_.say("not synced", "未落盘"),
+        note(i, is_synced ? pad_.say("on disk", "已落盘") : pad_.say("not fsynced", "未落盘"),
              is_synced ? pad_.bold(14) : pad_.quiet());
     }
 }

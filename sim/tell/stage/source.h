@@ -47,6 +47,7 @@ struct Emphasis {
     /// These two stay in view when newer records would push them out.
     std::set<RecordId> records;
     std::set<std::pair<trace::Partition, core::Offset>> offsets;
+    std::set<RecordId> marked;  ///< ringed wherever a card shows their harm
     std::optional<trace::Partition> zoom;
     bool is_aiming = false;    ///< a click anywhere on a node must hit that node
     bool shows_risk = false;   ///< of records that are acked, and that no follower has

@@ -130,7 +130,8 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
                    std::string(title_of(*options.tool).in(look.language))},
                   pad.bold(15));
     else if (!is_close_up && pad.shows(Layer::score))
-        draw_score(pad, rest, count_harm(moment.harms, source.now()));
+        draw_score(pad, rest, count_harm(moment.harms, source.now()),
+                   options.has_controls && options.counts_are_buttons);
     if (options.has_controls && options.is_menu_open) draw_layer_menu(pad, area);
     list = scene::scaled(std::move(list), factor);
     list.size = look.size;

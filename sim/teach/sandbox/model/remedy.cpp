@@ -87,4 +87,24 @@ Script with_remedy(Script script, Remedy remedy) {
     return script;
 }
 
+RemedyTest::RemedyTest(const Script& script, const Harm& harm, Remedy remedy)
+    : harm_(harm),
+      remedy_(remedy),
+      run_(std::make_unique<Playthrough>(
+          Deployment(with_remedy(script, remedy)).scenario_text(time_max))) {}
+
+bool RemedyTest::is_about(const Harm& harm, Remedy remedy) const {
+    return remedy == remedy_ && harm.kind == harm_.kind && harm.time == harm_.time;
+}
+
+void RemedyTest::advance(std::uint64_t events) {
+    // A remedy shifts the timing, so the same harm may come a little earlier or later.
+    constexpr core::Duration leeway = core::seconds(5);
+    if (is_done() || !run_->run_until(harm_.time + leeway, events)) return;
+    has_passed_ = std::ranges::none_of(run_->ledger().harms(), [&](const Harm& one) {
+        return one.lasts() && one.kind == harm_.kind && one.time + leeway >= harm_.time;
+    });
+    run_.reset();
+}
+
 }  // namespace brokerscope::sim::sandbox

@@ -80,8 +80,8 @@ Callout describe(const Pad& pad, const Harm& harm) {
     return {};
 }
 
-void offer_remedy(const Pad& pad, const Harm& harm, Callout& callout) {
-    if (const auto remedy = remedy_for(harm, pad.sandbox.script()))
+void offer_remedy(const Pad& pad, Callout& callout) {
+    if (const auto remedy = pad.state.tested_remedy)
         callout.buttons.push_back({"remedy",
                                    pad.say("Rewind, try {}", "倒回，改用{}", pad.remedy(*remedy)),
                                    Icon::restart});
@@ -120,7 +120,7 @@ Callout about_harm(const Pad& pad, const Harm& harm) {
     if (std::string cause = cause_in_share_group(pad, harm); !cause.empty())
         callout.detail = std::move(cause);
     offer_zoom(pad, callout);
-    offer_remedy(pad, harm, callout);
+    offer_remedy(pad, callout);
     callout.buttons.push_back({"explain", pad.say("Explain", "解释")});
     return callout;
 }
@@ -230,15 +230,13 @@ Callout about_retrial(const Pad& pad, const Retrial& trial) {
                 "一次运行说明不了太多，“帮我弄坏它”会试很多次。")};
     if (const std::string costs = costs_of(pad, without); !costs.empty())
         callout.detail = pad.say("The cost: {}.", "代价：{}。", costs);
-    if (const Harm* next = first_with_remedy(pad.run.ledger().harms(), pad.sandbox.script()))
-        offer_remedy(pad, *next, callout);
+    offer_remedy(pad, callout);
     return callout;
 }
 
 Callout about_walkthrough(const Pad& pad, const Walkthrough& walk) {
     Callout callout = page_of(walk, pad);
-    if (const Harm* harm = pad.shown_harm(); harm != nullptr && walk.page + 1 == walk.pages.size())
-        offer_remedy(pad, *harm, callout);
+    if (walk.page + 1 == walk.pages.size()) offer_remedy(pad, callout);
     return callout;
 }
 

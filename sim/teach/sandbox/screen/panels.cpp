@@ -110,8 +110,11 @@ void draw_settings(Pad& pad, Rect area) {
     pad.button_row({row.right(), row.y + 21, buttons, control_height}, main_buttons(pad));
     if (!pad.state.shows_all_controls) return;
     row.y -= settings_row_height;
+    const bool has_own_row = area.height > 3 * settings_row_height;
     row.width -= tools - buttons;
-    draw_settings_row(pad, {row.x, row.y, row.width - acked, row.height}, further_settings(pad));
+    draw_settings_row(pad, {row.x, row.y, row.width + (has_own_row ? tools : -acked), row.height},
+                      further_settings(pad));
+    if (has_own_row) row.y -= settings_row_height;
     draw_score(pad, {row.right() - acked, row.y, acked - 20, 56}, Score::acked);
     pad.sketch.text({row.right(), row.y, tools, 20}, pad.say("More faults", "更多故障"),
                     pad.quiet());

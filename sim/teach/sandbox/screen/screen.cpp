@@ -28,13 +28,18 @@ std::size_t number_in(std::string_view id) {
 Screen::Screen(Script script) : sandbox_(std::move(script)), noticed_(sandbox_.now()) {}
 
 bool Screen::advance(double seconds) {
-    if (!state_.is_playing && !sandbox_.is_catching_up()) return false;
+    if (!state_.is_playing && !sandbox_.is_catching_up()) {
+        const bool was_testing = is_testing();
+        if (was_testing) test_remedy();
+        return was_testing;
+    }
     notice_age_ += seconds;
     if (notice_age_ > notice_seconds) state_.notice = {};
     sandbox_.advance(
         core::Duration{static_cast<std::int64_t>(seconds * speeds[state_.speed] * 1e9)});
     notice_harm();
     follow_baseline();
+    test_remedy();
     return true;
 }
 
@@ -80,6 +85,7 @@ void Screen::notice_harm() {
 }
 
 void Screen::forget_subject() {
+    remedy_test_.reset();
     noticed_ = sandbox_.now();
     if (!std::holds_alternative<Searching>(state_.subject)) state_.subject = {};
 }
@@ -102,6 +108,7 @@ void Screen::perform(const Command& command) {
         state_.notice = *refused;
         return;
     }
+    remedy_test_.reset();
     state_.notice = command;
     state_.tool.reset();
     if (std::holds_alternative<Retrial>(state_.subject) ||
@@ -217,12 +224,29 @@ bool Screen::change_view(std::string_view id) {
     return true;
 }
 
-void Screen::try_remedy() {
-    const Harm* harm = std::holds_alternative<Retrial>(state_.subject)
-                           ? first_with_remedy(sandbox_.run().ledger().harms(), sandbox_.script())
-                           : shown_harm();
+const Harm* Screen::harm_to_remedy() const {
+    return std::holds_alternative<Retrial>(state_.subject)
+               ? first_with_remedy(sandbox_.run().ledger().harms(), sandbox_.script())
+               : shown_harm();
+}
+
+void Screen::test_remedy() {
+    constexpr std::uint64_t events_per_frame = 20'000;
+    const Harm* harm = harm_to_remedy();
     const auto remedy = harm != nullptr ? remedy_for(*harm, sandbox_.script()) : std::nullopt;
-    if (!remedy) return;
+    state_.tested_remedy.reset();
+    if (!remedy) return remedy_test_.reset();
+    RemedyTest& test = remedy_test_ && remedy_test_->is_about(*harm, *remedy)
+                           ? *remedy_test_
+                           : remedy_test_.emplace(sandbox_.script(), *harm, *remedy);
+    test.advance(events_per_frame);
+    state_.tested_remedy = test.passed();
+}
+
+void Screen::try_remedy() {
+    const Harm* harm = harm_to_remedy();
+    const std::optional<Remedy> remedy = state_.tested_remedy;
+    if (harm == nullptr || !remedy) return;
     core::Instant cause = harm->time;
 
     for (const Firing& firing : sandbox_.run().firings())
@@ -345,6 +369,7 @@ Request Screen::on_press(std::string_view entity, double across) {
                 show(i);
     }
     follow_baseline();
+    test_remedy();
     return was_waiting && !state_.is_waiting() ? Request::stop_work : request;
 }
 
@@ -356,6 +381,8 @@ void Screen::open(Script script, core::Instant now, core::Instant live) {
     // Whoever follows a link to a moment is told about the harm up to there.
     noticed_ = {};
     notice_harm();
+    remedy_test_.reset();
+    test_remedy();
 }
 
 void Screen::show_search(std::uint64_t done) {

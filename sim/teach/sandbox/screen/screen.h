@@ -56,6 +56,9 @@ private:
     void show_score(Score score);
     void show_record(std::size_t place);
     void show(std::size_t harm);
+    const Harm* harm_to_remedy() const;
+    void test_remedy();
+    bool is_testing() const { return remedy_test_ && !remedy_test_->is_done(); }
     void try_remedy();
     void follow_baseline();
     void seek(core::Instant time);
@@ -68,6 +71,7 @@ private:
     ViewState state_;
     /// During a retrial, the run without the remedy. It keeps pace, so that the comparison is fair.
     std::unique_ptr<Playthrough> baseline_;
+    std::optional<RemedyTest> remedy_test_;
     core::Instant noticed_;  // harm up to here has had its callout
     double notice_age_ = 0;
 };

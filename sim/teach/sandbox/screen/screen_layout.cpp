@@ -11,9 +11,14 @@ namespace brokerscope::sim::sandbox {
 scene::DrawList Screen::draw(const scene::Theme& theme, std::string_view language,
                              scene::Size size) const {
     const bool is_slide = state_.preferences.is_slide;
-    const Layout at = is_slide ? Layout::of_slide(size)
-                               : Layout(size, state_.shows_all_controls ? 2 : 1,
-                                        state_.preferences.is_presenting);
+    const auto with_rows = [&](int rows) {
+        return Layout(size, rows, state_.preferences.is_presenting);
+    };
+    Layout at = is_slide ? Layout::of_slide(size) : with_rows(state_.shows_all_controls ? 2 : 1);
+    // The further settings and the further faults need this much to share a row.
+    constexpr double shared_row_width = 1340;
+    if (!is_slide && state_.shows_all_controls && at.size.width < shared_row_width)
+        at = with_rows(3);
     scene::DrawList list{.size = at.size, .ground = theme.ground};
     Pad pad(list, theme, language, sandbox_, state_);
     const Rect top{margin, 6, at.callout.width, 60};

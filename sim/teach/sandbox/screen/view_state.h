@@ -71,6 +71,7 @@ struct ViewState {
     std::string key = "alice";
     std::string value;
     Subject subject;
+    std::optional<Remedy> tested_remedy;  ///< for the harm that the callout is about
     /// The latest press, for the line below the tools: why it was refused, or what it does.
     std::variant<std::monostate, Refusal, Command> notice;
     Settings settings_before;  ///< of a `Configure` in `notice`

@@ -1,0 +1,72 @@
+// What went wrong in a run: each problem with its cause, its steps and the fix that a rerun has tested.
+
+import type { App } from './app.js'
+import { button, fill, h } from './dom.js'
+import { say } from './preferences.js'
+import type { ProblemDetails, Problems, Run } from './protocol.js'
+
+export class ProblemsPanel {
+  readonly element = h('section', 'problems')
+  private steps: HTMLElement[] = []
+
+  constructor(private readonly app: App, private readonly explain: (check: string) => void) {}
+
+  show({ titles, chosen, details, account, applied }: Problems, run: Run): void {
+    this.steps = []
+    const heading = (text: string, index?: number) => {
+      const isOpen = index === chosen
+      const one = button(text, () => void this.app.command({ do: 'problem', index }),
+        isOpen && index !== undefined ? 'heading harm' : 'heading')
+      one.ariaExpanded = String(isOpen)
+      return one
+    }
+    fill(this.element,
+      applied && h('p', 'applied', applied),
+      ...titles.flatMap((title, index) =>
+        [heading(title, index), details && index === chosen && this.details(details, index)]),
+      titles.length > 0 && heading(say('About this run', '关于这次运行')),
+      titles.length === 0 && run.verdict === 'as-expected'
+        && h('p', 'applied', say('No problems in this run', '这次运行没有问题')),
+      chosen === undefined && h('div', '',
+        !applied && h('p', '', run.summary),
+        ...account.map(line => h('p', 'quiet', line)),
+        button(say('Play from the start', '从头播放'), () => void this.playFromStart())))
+    if (details && !details.diagnosis) void this.app.command({ do: 'diagnose' })
+  }
+
+  /** Marks the last step that has happened. */
+  markStep(current?: number): void {
+    this.steps.forEach((step, place) => { step.ariaCurrent = place === current ? 'step' : null })
+  }
+
+  private async playFromStart(): Promise<void> {
+    await this.app.command({ do: 'press', entity: 'button:start' })
+    await this.app.command({ do: 'press', entity: 'button:play' })
+  }
+
+  private details({ headline, check, names, records, diagnosis }: ProblemDetails, index: number) {
+    this.steps = (diagnosis?.steps ?? []).map(({ event, time, text }) =>
+      h('button', { className: 'step', onclick: () => void this.app.command({ do: 'step', event }) },
+        h('small', '', time), h('span', '', text)))
+    return h('div', '',
+      headline && h('p', '', headline),
+      diagnosis?.cause && h('p', 'cause', say('Cause: ', '原因：'), diagnosis.cause),
+      ...this.steps,
+      diagnosis?.advice && this.fix(diagnosis.advice, diagnosis.tested),
+      h('div', 'buttons', ...records.map(record =>
+        button(record, () => void this.app.command({ do: 'problem', index, record })))),
+      names && h('p', 'quiet', names),
+      button(say('All reruns and Kafka’s logs', '全部重跑和 Kafka 日志'), () => this.explain(check)))
+  }
+
+  private fix(advice: string, tested: string): HTMLElement {
+    const run = (compares: boolean) => () => void this.app.command({ do: 'fix', compares })
+    return h('div', 'fix',
+      h('b', '', say('Fix', '修复')),
+      h('p', '', advice),
+      tested && h('p', 'quiet', tested),
+      tested && h('div', 'buttons',
+        button(say('Apply and replay', '应用并重放'), run(false), 'primary'),
+        button(say('Side by side', '并排对比'), run(true))))
+  }
+}

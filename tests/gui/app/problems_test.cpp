@@ -1,0 +1,186 @@
+// A run opens on its first problem, says why, and offers the fix that was tested.
+
+#include "gui/panels/comparison.h"
+#include "gui/panels/problems_panel.h"
+#include "sim/session/library.h"
+#include "sim/teach/problems/problem_words.h"
+#include "tests/gui/support/scripted_window.h"
+#include "tests/support/paths.h"
+
+#include <QAbstractButton>
+#include <QLabel>
+
+#include <gmock/gmock.h>
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class ProblemsOnScreen : public testing::Test, public ScriptedWindow {
+protected:
+    void open(const std::string& file) {
+        line(u"resize 1366x768"_s);
+        line(u"open "_s + gui::toQt(source_path("tests/inputs/files/screen/" + file)));
+    }
+    const sim::Problems& problems() { return *window.problems().problems(); }
+    std::int64_t milliseconds() const { return workspace.playback()->time().ns / 1'000'000; }
+    bool has(const std::string& entity) {
+        return !window.world().stage().placeOf(entity).isEmpty();
+    }
+    QLabel* label(const QString& name) { return window.problems().findChild<QLabel*>(name); }
+
+    /// Its first line is visible without scrolling.
+    static bool begins_in_sight(const QLabel* label) {
+        return label != nullptr && label->isVisible() && !label->text().isEmpty() &&
+               label->visibleRegion().contains(QPoint(10, label->fontMetrics().height()));
+    }
+
+    void expect_no_overlap() {
+        std::vector<std::pair<std::string, QRect>> controls;
+        for (const auto* button : window.findChildren<QAbstractButton*>())
+            if (button->isVisible())
+                controls.emplace_back(gui::fromQt(button->objectName()),
+                                      button->visibleRegion().boundingRect().translated(
+                                          button->mapTo(&window, QPoint())));
+        for (auto* canvas : window.findChildren<gui::Canvas*>())
+            for (const sim::scene::Entity& one : canvas->list().entities)
+                if (canvas->isVisible() && one.id.starts_with("button:") &&
+                    !one.id.starts_with("button:zoom:"))
+                    controls.emplace_back(one.id, canvas->placeOf(one.id).toRect().translated(
+                                                      canvas->mapTo(&window, QPoint())));
+        for (std::size_t i = 0; i < controls.size(); ++i)
+            for (std::size_t j = 0; j < i; ++j) {
+                const QRect both = controls[i].second & controls[j].second;
+                EXPECT_LE(std::min(both.width(), both.height()), 2)
+                    << controls[i].first << " covers " << controls[j].first;
+            }
+    }
+};
+
+TEST_F(ProblemsOnScreen, a_file_opens_on_its_loss_with_the_cause_and_the_whole_timeline) {
+    open("marketplace.yaml");
+    lines({"expect 3 acknowledged records lost", "expect before the record was replicated (acks=1)",
+           "expect Problems 2", "expect checkout completed no send", "expect 18.125 s / 28.750 s"});
+    EXPECT_TRUE(has("mark:lost:cashier/43:payments/1@broker-3"));
+    EXPECT_TRUE(has("node:cashier"));
+    EXPECT_FALSE(has("node:clickstream"));
+    lines({"click button:zoom-out"});
+    EXPECT_TRUE(has("node:clickstream"));
+    lines({"click button:step-2"});
+    EXPECT_EQ(milliseconds(), 8200);
+    EXPECT_FALSE(has("node:clickstream"));
+}
+
+TEST_F(ProblemsOnScreen, counts_and_lost_records_can_be_clicked) {
+    open("marketplace.yaml");
+    lines({"click button:count:acked", "expect 117 booked once", "refuse Cause:", "key End",
+           "click button:count:lost",
+           "expect Cause:", "click mark:lost:cashier/46:payments/1@broker-3",
+           "expect broker-2 writes cashier/46", "click node:broker-1", "expect Broker ID"});
+}
+
+TEST_F(ProblemsOnScreen, play_reaches_the_loss_within_a_minute) {
+    open("marketplace.yaml");
+    lines({"key Home", "key Space"});
+    for (int second = 0; second < 60 && milliseconds() < 18'126; ++second) window.advance(1);
+    EXPECT_GE(milliseconds(), 18'126);
+}
+
+TEST_F(ProblemsOnScreen, the_fix_is_applied_undone_and_compared) {
+    open("marketplace.yaml");
+    lines({"click button:applyFix", "expect lost-acked goes from 3 to 0", "expect Problems 1"});
+    EXPECT_TRUE(workspace.playback()->playing());
+    EXPECT_EQ(milliseconds(), 7999);
+    EXPECT_EQ(workspace.recording().report().verdict, sim::RunVerdict::as_expected);
+    lines({"key Ctrl+Z", "click button:compareFix", "key End", "expect acks=all",
+           "expect cashier/43"});
+    EXPECT_TRUE(window.findChild<gui::Comparison*>()->comparing());
+}
+
+TEST_F(ProblemsOnScreen, canceled_reruns_leave_the_steps_and_offer_no_fix) {
+    window.openScenario(gui::toQt(source_path("tests/inputs/files/screen/marketplace.yaml")), {});
+    QAbstractButton* cancel = nullptr;
+    while (cancel == nullptr && workspace.engine().busy()) {
+        QApplication::processEvents();
+        cancel = window.findChild<QAbstractButton*>(u"cancelDiagnosis"_s);
+    }
+    ASSERT_NE(cancel, nullptr);
+    cancel->click();
+    lines({"expect broker-2 crashes", "refuse Apply and replay", "click button:findFix",
+           "expect Apply and replay"});
+}
+
+TEST_F(ProblemsOnScreen, a_run_without_problems_has_its_summary_and_a_play_button) {
+    lines({"open life-of-a-record", "expect No problems in this run"});
+    EXPECT_EQ(milliseconds(), 0);
+    lines({"click button:playRun"});
+    EXPECT_TRUE(workspace.playback()->playing());
+}
+
+TEST_F(ProblemsOnScreen, a_processor_does_not_count_aborted_work) {
+    open("pipeline.yaml");
+    lines({"key End", "expect Processed: 30, redone: 1"});
+}
+
+TEST_F(ProblemsOnScreen, lifelines_can_be_told_apart_and_follow_the_zoom) {
+    open("fleet.yaml");
+    const auto lifelines = [&] {
+        return std::ranges::count_if(window.world().spaceTime().list().entities,
+                                     [](const auto& one) { return one.id.starts_with("node:"); });
+    };
+    lines({"seek 9.051s", "key V", "key S", "refuse brok…", "refuse disp…"});
+    const auto all = lifelines();
+    window.world().pressControl("button:zoom:trips/0");
+    EXPECT_LT(lifelines(), all);
+}
+
+TEST_F(ProblemsOnScreen, no_control_of_the_sandbox_covers_another) {
+    window.showSandbox();
+    lines({"click button:more"});
+    for (const char* step : {"resize 960x540", "resize 1366x768", "key P", "resize 960x540"}) {
+        SCOPED_TRACE(step);
+        lines({step});
+        expect_no_overlap();
+    }
+}
+
+TEST_F(ProblemsOnScreen, a_small_screenshot_has_the_whole_window) {
+    lines({"open dup-lost-response"});
+    EXPECT_EQ(gui::pictureOf(window, 0.5),
+              gui::pictureOf(window).scaled(window.size() / 2, Qt::IgnoreAspectRatio,
+                                            Qt::SmoothTransformation));
+}
+
+TEST_F(ProblemsOnScreen, every_library_scenario_shows_its_finding_and_its_cause) {
+    int with_problems = 0;
+    for (const sim::LibraryEntry& entry : sim::list_library(sim::library_folder())) {
+        SCOPED_TRACE(entry.path);
+        line(u"open "_s + gui::toQt(entry.path));
+        ASSERT_NE(window.problems().problems(), nullptr);
+        std::vector<std::string> listed;
+        for (const sim::ListedProblem& problem : problems().list())
+            listed.insert(listed.end(), problem.checks.begin(), problem.checks.end());
+        for (const sim::CheckRow& row : workspace.recording().report().checks)
+            if (row.found > 0 && row.is_asked) EXPECT_THAT(listed, testing::Contains(row.name));
+        if (listed.empty()) continue;
+        ++with_problems;
+        for (const char* size : {"resize 1366x768", "resize 960x540"}) {
+            SCOPED_TRACE(size);
+            lines({size});
+            EXPECT_TRUE(begins_in_sight(label(u"problem"_s)));
+            EXPECT_TRUE(begins_in_sight(label(u"cause"_s)));
+            expect_no_overlap();
+        }
+        const sim::ListedProblem first = problems().list().front();
+        const std::optional<sim::TestedFix> fix = problems().diagnosis()->fix;
+        if (!fix || first.count == 0) continue;
+        lines({"resize 1366x768", "click button:applyFix"});
+        for (const sim::ListedProblem& left : problems().list())
+            if (left.question.check == first.question.check) EXPECT_LT(left.count, first.count);
+    }
+    EXPECT_GT(with_problems, 60);
+}
+
+}  // namespace
+}  // namespace brokerscope::tests
