@@ -12,13 +12,14 @@ brokerscope_library(gui/app QT
         ui_dump.cpp
         window_commands.cpp
         window_compare.cpp
+        window_editing.cpp
         window_files.cpp
         window_lesson.cpp
         window_problems.cpp
         window_sandbox.cpp
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/teach/lesson/model
             sim/teach/lesson/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace
-            sim/scenario
+            sim/scenario gui/editor
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

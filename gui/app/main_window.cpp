@@ -2,9 +2,9 @@
 
 #include "gui/app/file_watch.h"
 #include "gui/app/focus.h"
-#include "gui/app/opener.h"
 #include "gui/canvas/canvas.h"
 #include "gui/canvas/painter.h"
+#include "gui/editor/edit_panel.h"
 #include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
 #include "gui/engine/truncated.h"
@@ -118,6 +118,7 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
     connectLesson();
     connectComparison();
     connectProblems();
+    connectEditing();
     addQuitCommand();
     top_->fill();
     connect(pages_, &QStackedWidget::currentChanged, this, &MainWindow::showPage);
@@ -173,6 +174,8 @@ void MainWindow::layOut() {
     top_ = new TopBar(workspace_, commands_, this);
     world_ = new WorldPanel(workspace_, this);
     timeline_ = new TimelinePanel(workspace_, commands_, this);
+    editing_ = new Editing(workspace_, this);
+    editor_ = new EditPanel(workspace_, *editing_, this);
     problems_ = new ProblemsPanel(workspace_, this);
     inspector_ = new InspectorPanel(workspace_, this);
     follow_ = new FollowPanel(workspace_, this);
@@ -200,12 +203,12 @@ void MainWindow::layOut() {
 
     across_ = new QSplitter(Qt::Horizontal, this);
     across_->setHandleWidth(1);
-    across_->addWidget(world_);
-    across_->addWidget(side_);
-    across_->setStretchFactor(0, 1);
-    across_->setStretchFactor(1, 0);
-    across_->setCollapsible(0, false);
-    across_->setSizes({100 * grid, side_width});
+    for (QWidget* part : std::initializer_list<QWidget*>{editor_, world_, side_})
+        across_->addWidget(part);
+    editor_->hide();
+    across_->setStretchFactor(1, 1);
+    across_->setCollapsible(1, false);
+    across_->setSizes({0, 100 * grid, side_width});
 
     auto* upper = new QWidget(this);
     auto* upper_rows = new QVBoxLayout(upper);
@@ -284,6 +287,7 @@ bool MainWindow::open() const { return workspace_.isOpen() && pages_->currentWid
 
 void MainWindow::onOpened() {
     pages_->setCurrentWidget(down_);
+    const bool was_named = !asked_name_.isEmpty();
     opened_name_ = std::exchange(asked_name_, {});
     opened_variant_ = toQt(workspace_.recording().scenario().variant);
     if (opened_name_.isEmpty()) opened_name_ = toQt(workspace_.recording().scenario().id);
@@ -299,6 +303,7 @@ void MainWindow::onOpened() {
     if (!lesson_->active()) followFile();
     if (const auto time = std::exchange(time_when_open_, std::nullopt))
         workspace_.playback()->seek(*time);
+    if (!lesson_->active()) editing_->begin(was_named ? watch_->path() : QString());
     if (std::exchange(play_when_open_, false)) workspace_.playback()->play();
 }
 
@@ -374,6 +379,8 @@ void MainWindow::escape() {
         start_page_->goBack();
     else if (open() && world_->pressControl("button:cancel"))
         return;
+    else if (editor_->isAncestorOf(QApplication::focusWidget()))
+        focusPicture();
     else if (comparison_->comparing())
         comparison_->stop();
     else if (workspace_.presenter() && lesson_->active())
@@ -413,19 +420,14 @@ void MainWindow::openFile() {
                         QString(), u"*.yaml *.yml *.trace"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-        lesson_->close();
-        if (isTraceFile(path))
-            openTrace(workspace_, path);
-        else if (!openSandbox(path))
-            openScenario(path, {});
-    });
+    connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::openPath);
     dialog->open();
 }
 
 void MainWindow::setManualTime(bool manual) {
     manual_ = manual;
     workspace_.setManualTime(manual);
+    editing_->setKeeps(!manual);
     if (sandbox_ != nullptr) sandbox_->setManualTime(manual);
     if (manual) pulse_.stop();
 }
@@ -522,6 +524,7 @@ void MainWindow::press(const QKeyEvent& event) {
 void MainWindow::closeEvent(QCloseEvent* event) {
     if (!manual_) workspace_.settings().set(u"geometry"_s, saveGeometry());
     if (sandbox_ != nullptr) sandbox_->keep();
+    editing_->end();
     QMainWindow::closeEvent(event);
     for (QWidget* other : QApplication::topLevelWidgets())
         if (other != this) other->close();

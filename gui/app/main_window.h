@@ -33,6 +33,8 @@ class QVBoxLayout;
 
 namespace brokerscope::gui {
 
+class EditPanel;
+class Editing;
 class EventsPanel;
 class FileWatch;
 class FollowPanel;
@@ -72,6 +74,9 @@ public:
     TimelinePanel& timeline() { return *timeline_; }
     VerdictPanel& verdict() { return *verdict_; }
     ProblemsPanel& problems() { return *problems_; }
+    Editing& editing() { return *editing_; }
+    /// Has the editor hand over what was typed, without waiting for a pause.
+    void flushEditor();
     Toast& toast() { return *toast_; }
     LessonPanel& lesson() { return *lesson_; }
     Acting& acting() { return *acting_; }
@@ -105,6 +110,8 @@ public:
     void useRememberedLessons();
     /// A scenario of the library, or a file, by a person's choice.
     void openScenario(const QString& scenario, const QString& variant, bool paused = true);
+    /// Puts a file first among the recent ones.
+    void noteRecent(const QString& path);
     /// Shows all of the run, its end and its verdict.
     void revealAll();
     /// If the run still stands on the problem that it opened on, shows its start and all of its
@@ -114,6 +121,8 @@ public:
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
+    void dragEnterEvent(QDragEnterEvent* event) override;
+    void dropEvent(QDropEvent* event) override;
 
 private:
     void add(CommandGroup group, const QString& id, sim::scene::Bilingual name,
@@ -131,6 +140,11 @@ private:
     void connectActing();
     void connectComparison();
     void connectProblems();
+    void connectEditing();
+    void showEditor(bool shown);
+    /// A scenario, a saved sandbox or a trace.
+    void openPath(const QString& path);
+    void listRecentFiles();
     bool pressOnStage(const QString& entity);
     void fitDifferences();
     /// What the open run can be compared with, to choose from; or the comparison ends.
@@ -190,6 +204,8 @@ private:
     TopBar* top_ = nullptr;
     WorldPanel* world_ = nullptr;
     TimelinePanel* timeline_ = nullptr;
+    Editing* editing_ = nullptr;
+    EditPanel* editor_ = nullptr;
     ProblemsPanel* problems_ = nullptr;
     InspectorPanel* inspector_ = nullptr;
     FollowPanel* follow_ = nullptr;

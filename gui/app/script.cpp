@@ -115,6 +115,7 @@ QString Script::step(const QString& line) {
 
 void Script::settle() {
     constexpr int rounds = 64;
+    window_.flushEditor();
     for (int i = 0; i < rounds; ++i) {
         QCoreApplication::sendPostedEvents();
         QCoreApplication::processEvents();

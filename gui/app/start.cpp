@@ -68,6 +68,7 @@ void Start::begin() {
     else
         window_.show();
     window_.activateWindow();
+    if (!options_.headless()) window_.noteRecent(options_.what);
     if (!options_.lesson.isEmpty())
         window_.openLesson(options_.lesson);
     else if (options_.what.isEmpty())

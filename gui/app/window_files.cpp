@@ -4,6 +4,7 @@
 #include "gui/app/file_watch.h"
 #include "gui/app/main_window.h"
 #include "gui/app/opener.h"
+#include "gui/editor/editing.h"
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
 #include "gui/home/start_page.h"
@@ -179,6 +180,7 @@ void MainWindow::onFileChanged() {
     lessonsIn(watch_->path());
     if (!troubles_->text().isEmpty()) return;  // what was read before stays until it is mended
     if (lesson_->active()) return lesson_->readAgain();
+    if (editing_->takeFile()) return;
     if (workspace_.isOpen()) time_when_open_ = workspace_.playback()->time();
     openScenario(opened_name_.isEmpty() ? watch_->path() : opened_name_, opened_variant_);
 }

@@ -55,6 +55,7 @@ void Workspace::open(RecordingPtr recording, const std::string& name) {
 }
 
 void Workspace::start(RecordingPtr recording, const std::string& name) {
+    if (isOpen()) Q_EMIT closing();
     branches_.clear();
     undone_.clear();
     acts_ = 0;
@@ -88,6 +89,7 @@ void Workspace::extend(RecordingPtr longer) {
 void Workspace::close() {
     if (opening_ != 0) engine_.cancel(std::exchange(opening_, 0));
     if (!isOpen()) return;
+    Q_EMIT closing();
     playback_->pause();
     playback_.release()->deleteLater();
     branches_.clear();
@@ -166,11 +168,38 @@ void Workspace::addBranch(RecordingPtr recording, const std::string& name, const
         const auto* at = std::get_if<scenario::AtInstant>(&acts->back().trigger);
         if (at != nullptr && at->at >= from && at->at <= from + core::nanoseconds(1)) to = at->at;
     }
-    branches_.push_back(
-        {name.empty() ? fmt::format("what-if {}", ++acts_) : name, recording, current_, from, act});
-    current_ = static_cast<int>(branches_.size()) - 1;
+    enter({name.empty() ? fmt::format("what-if {}", ++acts_) : name, std::move(recording), current_,
+           from, act, branches_[static_cast<std::size_t>(current_)].document},
+          to);
+}
+
+void Workspace::addRewrite(RecordingPtr recording, sim::RunDocument document,
+                           const std::string& name) {
+    int parent = current_;
+    if (const Branch& last = branches_.back(); current_ + 1 == std::ssize(branches_) &&
+                                               last.parent >= 0 && last.name == name &&
+                                               last.act.empty()) {
+        parent = last.parent;
+        branches_.pop_back();
+    }
+    enter({name,
+           std::move(recording),
+           parent,
+           playback_->start(),
+           {},
+           std::make_shared<const sim::RunDocument>(std::move(document))},
+          playback_->time());
+}
+
+void Workspace::setDocument(sim::RunDocument document) {
+    branches_.at(static_cast<std::size_t>(current_)).document =
+        std::make_shared<const sim::RunDocument>(std::move(document));
+}
+
+void Workspace::enter(Branch branch, core::Instant time) {
+    current_ = static_cast<int>(branches_.size());
     undone_.clear();
-    use(std::move(recording), to);
+    use(branches_.emplace_back(std::move(branch)).recording, time);
     Q_EMIT branchesChanged();
     Q_EMIT branchChanged(current_);
     Q_EMIT moved();

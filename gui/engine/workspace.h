@@ -10,6 +10,7 @@
 #include "gui/engine/playback.h"
 #include "gui/engine/settings.h"
 #include "sim/judge/trace/trace_index.h"
+#include "sim/teach/document/run_document.h"
 #include "sim/tell/scene/moment.h"
 
 #include <QObject>
@@ -31,6 +32,8 @@ struct Branch {
     int parent = -1;     ///< index; -1: the first
     core::Instant from;  ///< where it leaves its parent
     std::string act;     ///< the action's word in a scenario file: `lose`; empty for the first
+    /// Its text, which the branches of actions share. Null: it cannot be edited.
+    std::shared_ptr<const sim::RunDocument> document = {};
 };
 
 using EntityIds = std::set<std::string, std::less<>>;
@@ -75,6 +78,11 @@ public:
     bool actsElsewhere() const { return actor_ != nullptr; }
     /// A branch of the current one at the cursor, made by somebody else.
     void addBranch(RecordingPtr recording, const std::string& name, const std::string& act = {});
+    /// A branch that differs from the start, because it has another text. It replaces the current
+    /// one if that has the same name and no branches of its own, so that typing makes only one.
+    void addRewrite(RecordingPtr recording, sim::RunDocument document, const std::string& name);
+    /// Of the current branch.
+    void setDocument(sim::RunDocument document);
     /// The cursor keeps its time.
     void goToBranch(int index);
     bool canUndo() const;
@@ -125,6 +133,8 @@ public:
 
 Q_SIGNALS:
     void opened();
+    /// What is open is about to be closed or replaced.
+    void closing();
     void closed();
     /// The cursor, on whichever branch.
     void moved();
@@ -153,6 +163,7 @@ Q_SIGNALS:
 private:
     void use(RecordingPtr recording, std::optional<core::Instant> time);
     void start(RecordingPtr recording, const std::string& name);
+    void enter(Branch branch, core::Instant time);
     void findFollowed();
     void light();
 

@@ -444,7 +444,9 @@ void Acting::endDrag() {
 
 bool Acting::save(const QString& file) {
     if (!workspace_.isOpen()) return false;
-    const SaveResult saved = saveRun(workspace_.recording(), file, workspace_.language());
+    const std::optional<SaveResult> as_text = saver_ ? saver_(file) : std::nullopt;
+    const SaveResult saved =
+        as_text ? *as_text : saveRun(workspace_.recording(), file, workspace_.language());
     Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(file) : saved.error(), {});
     return saved.has_value();
 }
@@ -462,7 +464,8 @@ void Acting::askWhereToSave() {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(suffix);
-    dialog->selectFile(name);
+    const QString own = own_file_ ? own_file_() : QString();
+    dialog->selectFile(own.isEmpty() ? name : own);
     connect(dialog, &QFileDialog::fileSelected, this, &Acting::save);
     dialog->open();
 }

@@ -10,6 +10,7 @@
 // Texts are spoken through `told`: the window says them large for three seconds.
 
 #include "gui/canvas/canvas.h"
+#include "gui/engine/save_file.h"
 #include "gui/engine/workspace.h"
 #include "gui/panels/commands.h"
 #include "sim/teach/actions/acts.h"
@@ -69,6 +70,13 @@ public:
     /// recording of a run with real programs. False, and told, if it cannot be written.
     bool save(const QString& file);
     void askWhereToSave();
+    /// `saver` is asked first, and returns nothing to leave the save to this class. `own_file` is
+    /// the name to propose, or empty.
+    void setSaver(std::function<std::optional<SaveResult>(const QString&)> saver,
+                  std::function<QString()> own_file) {
+        saver_ = std::move(saver);
+        own_file_ = std::move(own_file);
+    }
 
 Q_SIGNALS:
     /// A sentence for a person, and how to undo what was done; empty: nothing was done.
@@ -95,6 +103,8 @@ private:
 
     Workspace& workspace_;
     QWidget& window_;
+    std::function<std::optional<SaveResult>(const QString&)> saver_;
+    std::function<QString()> own_file_;
     std::vector<Canvas*> canvases_;
     std::function<scenario::Text(std::string_view act, std::string_view entity)> refusal_;
     std::function<std::string()> branch_name_;

@@ -182,7 +182,8 @@ void ProblemsPanel::runFix(bool compares) {
         [run = problems_->recording(), fix](const JobControl& control) {
             return sim::run_with_fix(*run, fix, control.asker());
         },
-        [this, compares, name = fix.name, result = fix.result, start = problems_->replay_start(),
+        [this, compares, name = fix.name, settings = fix.settings, result = fix.result,
+         start = problems_->replay_start(),
          landmarks = problems_->landmarks()](const RecordingPtr& fixed) {
             job_ = 0;
             goes_there_ = is_new_ = false;
@@ -193,8 +194,7 @@ void ProblemsPanel::runFix(bool compares) {
             } else {
                 fixed_ = fixed;
                 fixed_result_ = toQt(result);
-                workspace_.playback()->toStart();  // the fix holds from there
-                workspace_.addBranch(fixed, name);
+                Q_EMIT fixWanted(fixed, settings, name);
             }
             workspace_.playback()->seek(start);
             workspace_.playback()->set_landmarks(landmarks);

@@ -38,6 +38,9 @@ public:
 Q_SIGNALS:
     void listed();
     void stagingWanted(const sim::stage::Options& options);
+    /// Its receiver makes `fixed` the current branch.
+    void fixWanted(const RecordingPtr& fixed, const std::vector<std::string>& settings,
+                   const std::string& name);
     void comparisonWanted(const RecordingPtr& fixed, const QString& title);
     void explanationWanted(const QString& check);
 

@@ -87,7 +87,8 @@ void TopBar::fill() {
     row->addWidget(variant_);
     for (const QString& command : {u"serve"_s, u"compare"_s, u"presenter"_s, u"language"_s})
         row->addWidget(button(command, "flat"));
-    for (const QString& command : {u"next-lesson"_s, u"beginLesson"_s, u"share"_s, u"continue"_s})
+    for (const QString& command :
+         {u"next-lesson"_s, u"beginLesson"_s, u"edit"_s, u"share"_s, u"continue"_s})
         row->addWidget(button(command, "framed"));
     row->addWidget(menu_);
     for (int i = 1; i < row->count(); ++i)
@@ -224,6 +225,7 @@ void TopBar::fit() {
     const auto of = [this](const char* command) { return buttons_.at(QLatin1StringView(command)); };
     offer({of("sandbox"), of("door-course"), of("door-library")}, true);
     offer({of("beginLesson")}, is_run && offers_lesson_);
+    offer({of("edit")}, is_run);
     offer({of("continue")}, plays);
     offer({of("next-lesson")}, is_built);
     offer({of("language")}, true);

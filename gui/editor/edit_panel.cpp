@@ -1,0 +1,95 @@
+#include "gui/editor/edit_panel.h"
+
+#include "gui/editor/scenario_editor.h"
+#include "gui/widgets/card_button.h"
+#include "gui/widgets/style.h"
+
+#include <QFileInfo>
+#include <QLabel>
+#include <QListWidget>
+#include <QVBoxLayout>
+
+namespace brokerscope::gui {
+
+using namespace Qt::StringLiterals;
+
+EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
+    : QWidget(parent),
+      workspace_(workspace),
+      editing_(editing),
+      file_(wrapped({}, u"quiet"_s, this)),
+      editor_(new ScenarioEditor(workspace, this)),
+      errors_(new QListWidget(this)),
+      note_(wrapped({}, u"quiet"_s, this)) {
+    setObjectName(u"editPanel"_s);
+    setBackgroundRole(QPalette::Base);
+    setAutoFillBackground(true);
+    setFocusProxy(editor_);
+    errors_->setObjectName(u"errors"_s);
+    errors_->setWordWrap(true);
+    errors_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    errors_->setMaximumHeight(14 * grid);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(grid, grid, 0, grid);
+    rows->addWidget(file_);
+    rows->addWidget(editor_, 1);
+    rows->addWidget(errors_);
+    rows->addWidget(note_);
+
+    pause_.setSingleShot(true);
+    pause_.setInterval(500);
+    connect(&pause_, &QTimer::timeout, this, [this] { editing_.setText(editor_->text()); });
+    connect(editor_, &QPlainTextEdit::textChanged, &pause_, qOverload<>(&QTimer::start));
+    const auto go_to = [this](const QListWidgetItem* item) {
+        const sim::DocumentError error =
+            editing_.errors().at(static_cast<std::size_t>(errors_->row(item)));
+        editor_->goTo(error.line, error.column);
+    };
+    connect(errors_, &QListWidget::itemClicked, this, go_to);
+    connect(errors_, &QListWidget::itemActivated, this, go_to);
+    connect(&editing_, &Editing::changed, this, &EditPanel::refresh);
+    connect(&editing_, &Editing::textWanted, this, &EditPanel::flush);
+    connect(&workspace_, &Workspace::languageChanged, this, &EditPanel::refresh);
+    refresh();
+}
+
+void EditPanel::flush() {
+    if (!pause_.isActive()) return;
+    pause_.stop();
+    editing_.setText(editor_->text());
+}
+
+void EditPanel::refresh() {
+    const sim::RunDocument* document = editing_.document();
+    if (document == nullptr) return;
+    // What was typed since the last pause stays, unless the text itself has been replaced.
+    if (std::exchange(shown_, editing_.text()) != shown_) {
+        editor_->showText(shown_);
+        pause_.stop();
+    }
+    if (const sim::Recording* first = workspace_.branches().front().recording.get();
+        std::exchange(first_, first) != first)
+        editor_->document()->clearUndoRedoStacks();
+    const QString name = document->path.empty() ? workspace_.say({"No file", "没有文件"})
+                                                : QFileInfo(toQt(document->path)).fileName();
+    file_->setText(editing_.isUnsaved() ? workspace_.say({"%1, not saved", "%1，未保存"}).arg(name)
+                                        : name);
+    editor_->setAccessibleName(workspace_.say({"Scenario text", "场景文本"}));
+    errors_->setAccessibleName(workspace_.say({"Errors", "错误"}));
+    editor_->showErrors(editing_.errors());
+    errors_->clear();
+    for (const sim::DocumentError& error : editing_.errors())
+        errors_->addItem(error.line == 0
+                             ? toQt(error.message)
+                             : workspace_.say({"Line %1: %2", "第 %1 行：%2"})
+                                   .arg(QString::number(error.line), toQt(error.message)));
+    errors_->setVisible(errors_->count() > 0);
+    note_->setText(workspace_.say(
+        errors_->count() > 0
+            ? sim::Bilingual{"The stage shows the last text that was valid.",
+                             "舞台显示的是最后一次有效的文本。"}
+            : sim::Bilingual{"A change reruns the scenario. Ctrl+Space lists what fits.",
+                             "修改后会重新运行场景。按 Ctrl+Space 列出可填内容。"}));
+}
+
+}  // namespace brokerscope::gui

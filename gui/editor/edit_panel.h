@@ -1,0 +1,38 @@
+#pragma once
+// The text of the open run, next to its stage. A pause in typing reruns it.
+
+#include "gui/editor/editing.h"
+
+#include <QTimer>
+#include <QWidget>
+
+class QLabel;
+class QListWidget;
+
+namespace brokerscope::gui {
+
+class ScenarioEditor;
+
+class EditPanel : public QWidget {
+    Q_OBJECT
+public:
+    EditPanel(Workspace& workspace, Editing& editing, QWidget* parent = nullptr);
+
+    /// Does not wait for that pause. For scripts, and before a save.
+    void flush();
+
+private:
+    void refresh();
+
+    Workspace& workspace_;
+    Editing& editing_;
+    QLabel* file_;
+    ScenarioEditor* editor_;
+    QListWidget* errors_;
+    QLabel* note_;
+    QTimer pause_;
+    const sim::Recording* first_ = nullptr;  ///< of the open file; another one clears the undo list
+    QString shown_;                          ///< the last text that `editing_` had
+};
+
+}  // namespace brokerscope::gui

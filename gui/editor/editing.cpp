@@ -1,0 +1,237 @@
+#include "gui/editor/editing.h"
+
+#include "sim/scenario/document.h"
+#include "sim/scenario/encoding.h"
+#include "sim/session/library.h"
+
+#include <QCryptographicHash>
+#include <QFile>
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QScopedValueRollback>
+
+#include <utility>
+
+namespace brokerscope::gui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// In UTF-8. A pipe has nothing left to read.
+QString textIn(const QString& path) {
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) return {};
+    return toQt(
+        scenario::decode_text(file.read(scenario::document_bytes_max + 1).toStdString()).text);
+}
+
+std::string withUnixLines(QString text) { return fromQt(text.replace(u"\r\n"_s, u"\n"_s)); }
+
+QString keptKey(const QString& path, const std::string& variant) {
+    const QString name = QFileInfo(path).absoluteFilePath() + u'\n' + toQt(variant);
+    return u"unsaved/"_s +
+           QLatin1StringView(
+               QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha1).toHex());
+}
+
+bool isInLibrary(const QString& path) {
+    const QString library = QFileInfo(toQt(sim::library_folder())).canonicalFilePath();
+    return !library.isEmpty() && QFileInfo(path).canonicalFilePath().startsWith(library + u'/');
+}
+
+}  // namespace
+
+Editing::Editing(Workspace& workspace, QObject* parent) : QObject(parent), workspace_(workspace) {
+    connect(&workspace_, &Workspace::branchesChanged, this, &Editing::followBranch);
+    connect(&workspace_, &Workspace::closing, this, &Editing::end);
+}
+
+std::shared_ptr<const sim::RunDocument> Editing::shared() const {
+    if (!workspace_.isOpen() || workspace_.actsElsewhere()) return nullptr;
+    return workspace_.branches().at(static_cast<std::size_t>(workspace_.currentBranch())).document;
+}
+
+const sim::RunDocument* Editing::document() const { return shared().get(); }
+
+QString Editing::ownFile() const {
+    const bool has_file = document() != nullptr && !document()->path.empty();
+    return has_file && !isInLibrary(path_) ? path_ : QString();
+}
+
+bool Editing::isUnsaved() const {
+    const sim::RunDocument* now = document();
+    return now != nullptr && (workspace_.sharedRecording() != saved_.lock() || text_ != now->text ||
+                              !waiting_actions_.empty());
+}
+
+sim::RunDocument Editing::whole() const {
+    ASSERT(document() != nullptr);
+    sim::RunDocument all = with_actions_from(*document(), workspace_.recording());
+    all.actions.insert(all.actions.end(), waiting_actions_.begin(), waiting_actions_.end());
+    return all;
+}
+
+void Editing::begin(const QString& path) {
+    const sim::Recording& run = workspace_.recording();
+    if (run.file() != nullptr || run.was_served()) return;
+    const QString text = textIn(path);
+    path_ = text.isEmpty() ? QString() : path;
+    has_crlf_ = text.contains(u"\r\n"_s);
+    on_disk_ = withUnixLines(text);
+    saved_ = workspace_.sharedRecording();
+    workspace_.setDocument(path_.isEmpty()
+                               ? sim::RunDocument{.text = run.save()}
+                               : sim::RunDocument{fromQt(path_), on_disk_, run.scenario().variant});
+    followBranch();
+    if (keeps_ && !path_.isEmpty()) restore();
+}
+
+void Editing::end() {
+    Q_EMIT textWanted();
+    workspace_.engine().cancel(std::exchange(job_, 0));
+    if (!keeps_ || path_.isEmpty() || document() == nullptr) return;
+    const QString key = keptKey(path_, workspace_.branches().front().recording->scenario().variant);
+    if (!isUnsaved()) {
+        if (!workspace_.settings().text(key).isEmpty()) workspace_.settings().set(key, QString());
+        return;
+    }
+    const sim::RunDocument now = whole();
+    QJsonArray actions;
+    for (const std::string& action : now.actions) actions << toQt(action);
+    QJsonObject kept{{u"format"_s, 1},
+                     {u"actions"_s, actions},
+                     {u"variant"_s, toQt(now.variant)},
+                     {u"ownsFile"_s, !now.path.empty()},
+                     {u"at"_s, QString::number(workspace_.playback()->time().ns)}};
+    if (text_ != on_disk_) kept[u"text"_s] = toQt(text_);
+    workspace_.settings().set(
+        key, QString::fromUtf8(QJsonDocument(kept).toJson(QJsonDocument::Compact)));
+}
+
+void Editing::restore() {
+    const QString key = keptKey(path_, workspace_.recording().scenario().variant);
+    const QJsonObject kept =
+        QJsonDocument::fromJson(workspace_.settings().text(key).toUtf8()).object();
+    if (kept[u"format"_s].toInt() != 1) return;
+    sim::RunDocument wanted{kept[u"ownsFile"_s].toBool() ? fromQt(path_) : "",
+                            fromQt(kept[u"text"_s].toString(toQt(on_disk_))),
+                            fromQt(kept[u"variant"_s].toString())};
+    for (const auto action : kept[u"actions"_s].toArray())
+        wanted.actions.push_back(fromQt(action.toString()));
+    waiting_actions_ = wanted.actions;
+    workspace_.playback()->seek(core::Instant{kept[u"at"_s].toString().toLongLong()});
+    rerun(std::move(wanted), fromQt(workspace_.say({"unsaved", "未保存"})));
+    if (!errors_.empty()) Q_EMIT failed();
+    Q_EMIT told(
+        workspace_.say({"Your unsaved changes are back. Ctrl+Z shows the file without them.",
+                        "已恢复未保存的修改。按 Ctrl+Z 查看文件原样。"}));
+}
+
+void Editing::followBranch() {
+    if (is_adding_) return;
+    const auto now = shared();
+    if (now != followed_) {
+        workspace_.engine().cancel(std::exchange(job_, 0));
+        text_ = now != nullptr ? now->text : "";
+        errors_.clear();
+        waiting_actions_.clear();
+    }
+    followed_ = now;
+    Q_EMIT changed();
+}
+
+void Editing::setText(const QString& text) {
+    if (document() == nullptr || fromQt(text) == text_) return;
+    sim::RunDocument wanted = whole();
+    wanted.text = fromQt(text);
+    rerun(std::move(wanted), fromQt(workspace_.say({"edited", "已编辑"})));
+}
+
+bool Editing::takeFile() {
+    if (document() == nullptr || path_.isEmpty()) return false;
+    const std::string text = withUnixLines(textIn(path_));
+    if (std::exchange(on_disk_, text) == text) return true;  // this program has saved it
+    Q_EMIT textWanted();
+    if (workspace_.branches().size() == 1 && !isUnsaved()) return false;
+    sim::RunDocument wanted = whole();
+    wanted.path = fromQt(path_);
+    wanted.text = text;
+    wanted.variant = workspace_.branches().front().document->variant;
+    rerun(std::move(wanted), fromQt(QFileInfo(path_).fileName()));
+    if (!errors_.empty()) Q_EMIT failed();
+    return true;
+}
+
+void Editing::rerun(sim::RunDocument wanted, const std::string& name) {
+    workspace_.engine().cancel(std::exchange(job_, 0));
+    text_ = wanted.text;
+    const auto loaded = load(wanted, workspace_.language());
+    errors_ = loaded ? std::vector<sim::DocumentError>{} : loaded.error();
+    if (loaded)
+        job_ = workspace_.engine().post(
+            [scenario = *loaded](const JobControl& control) {
+                return sim::Recording::make(scenario, {}, control.asker());
+            },
+            [this, wanted, name](const RecordingPtr& made) {
+                job_ = 0;
+                if (made->complaint().empty()) {
+                    const QScopedValueRollback adding(is_adding_, true);
+                    workspace_.addRewrite(made, wanted, name);
+                    followed_ = shared();
+                    waiting_actions_.clear();
+                    if (wanted.text == on_disk_ && wanted.actions.empty()) saved_ = made;
+                } else {
+                    errors_.push_back({.message = made->complaint()});
+                }
+                Q_EMIT changed();
+            });
+    Q_EMIT changed();
+}
+
+void Editing::addFix(const RecordingPtr& fixed, const std::vector<std::string>& settings,
+                     const std::string& name) {
+    workspace_.addRewrite(fixed,
+                          document() != nullptr ? with_fix(whole(), settings, *fixed)
+                                                : sim::RunDocument{.text = fixed->save()},
+                          name);
+}
+
+std::optional<SaveResult> Editing::save(const QString& file) {
+    Q_EMIT textWanted();
+    const auto now = shared();
+    if (now == nullptr) return std::nullopt;
+    if (job_ != 0)
+        return std::unexpected(
+            workspace_.say({"The new text is still running. Save again in a moment.",
+                            "新文本仍在运行。请稍后再保存。"}));
+    if (!errors_.empty())
+        return std::unexpected(workspace_.say({"The text has an error. Correct it, and save again.",
+                                               "文本有错误。请改正后再保存。"}));
+    // A library file has lessons and variants that are about the run without the actions.
+    const bool is_own = !now->path.empty() && (!isInLibrary(path_) || now->text != on_disk_);
+    const std::optional<std::string> text =
+        is_own ? saved_text(*now, workspace_.recording(), fromQt(file)) : std::nullopt;
+    const bool is_same_file = !path_.isEmpty() && QFileInfo(file) == QFileInfo(path_);
+    if (!text && is_same_file && (is_own || now->path.empty()))
+        return std::unexpected(workspace_.say(
+            {"This run cannot be written into that file without losing its comments or variants. "
+             "Save it under another name.",
+             "这次运行无法在保留注释和变体的前提下写入该文件。请另存为其他名称。"}));
+    if (!text) return std::nullopt;
+    const QString bytes = has_crlf_ ? toQt(*text).replace(u"\n"_s, u"\r\n"_s) : toQt(*text);
+    const FileKind kind = text->contains("\nlesson:") ? FileKind::lesson : FileKind::scenario;
+    SaveResult saved = saveFile(file, bytes.toUtf8(), kind, workspace_.language());
+    if (!saved) return saved;
+    saved_ = workspace_.sharedRecording();
+    if (is_same_file) {
+        on_disk_ = *text;
+        workspace_.setDocument({fromQt(path_), *text});
+    }
+    followBranch();
+    return saved;
+}
+
+}  // namespace brokerscope::gui

@@ -1,0 +1,74 @@
+#pragma once
+// The document of the open run. A new text, from the editor or from the file on disk, becomes a
+// branch that has the user's actions too, so that undo reaches everything that came before.
+
+#include "gui/engine/save_file.h"
+#include "gui/engine/workspace.h"
+
+#include <QObject>
+
+namespace brokerscope::gui {
+
+class Editing : public QObject {
+    Q_OBJECT
+public:
+    explicit Editing(Workspace& workspace, QObject* parent = nullptr);
+
+    /// Call when a run has been opened. `path` is its file, or empty. What the user had left
+    /// unsaved in that file comes back.
+    void begin(const QString& path);
+    /// Stores what is unsaved for the next `begin`. Call before the run is closed.
+    void end();
+    /// Scripts must not depend on an earlier run of the program.
+    void setKeeps(bool keeps) { keeps_ = keeps; }
+
+    /// Null for a trace, a lesson or a running server.
+    const sim::RunDocument* document() const;
+    /// What the editor has: the last text that was set, valid or not.
+    QString text() const { return toQt(text_); }
+    const std::vector<sim::DocumentError>& errors() const { return errors_; }
+    bool isUnsaved() const;
+    /// Where to save it; empty if it has no file, or one of the library.
+    QString ownFile() const;
+
+    /// Reruns, and stays at the same time.
+    void setText(const QString& text);
+    /// False: the document has nothing of the user's, and can simply be opened again.
+    bool takeFile();
+    /// Adds the branch of a run with a fix, which is then in the text too.
+    void addFix(const RecordingPtr& fixed, const std::vector<std::string>& settings,
+                const std::string& name);
+    /// Nothing: there is no text of the user's to keep, so the normalized one will do.
+    std::optional<SaveResult> save(const QString& file);
+
+Q_SIGNALS:
+    void changed();
+    void told(const QString& what);
+    /// A text that did not come from the editor has errors.
+    void failed();
+    /// An editor must call `setText` now, if it has a newer one.
+    void textWanted();
+
+private:
+    std::shared_ptr<const sim::RunDocument> shared() const;
+    sim::RunDocument whole() const;
+    void rerun(sim::RunDocument wanted, const std::string& name);
+    void restore();
+    void followBranch();
+
+    Workspace& workspace_;
+    std::string text_;
+    std::vector<sim::DocumentError> errors_;
+    std::shared_ptr<const sim::RunDocument> followed_;  ///< whose text `text_` began as
+    /// Those that were kept from an earlier start, until a valid text lets them run.
+    std::vector<std::string> waiting_actions_;
+    QString path_;
+    std::string on_disk_;  ///< the file's text, as it was last read or written
+    bool has_crlf_ = false;
+    std::weak_ptr<const sim::Recording> saved_;  ///< the run that the file gives
+    bool is_adding_ = false;
+    bool keeps_ = true;
+    JobId job_ = 0;
+};
+
+}  // namespace brokerscope::gui

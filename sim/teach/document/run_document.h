@@ -1,0 +1,46 @@
+#pragma once
+// A document: the text of a scenario as its author wrote it, and the actions that a user has taken
+// in its run. Whatever happens to the text, the actions are repeated at the same times.
+
+#include "sim/scenario/diagnostics.h"
+#include "sim/session/recording.h"
+
+#include <expected>
+#include <optional>
+
+namespace brokerscope::sim {
+
+struct RunDocument {
+    std::string path;  ///< of its file; empty if it has none
+    std::string text;
+    std::string variant = {};
+    std::vector<std::string> actions = {};  ///< entries of `faults`
+
+    /// For messages, and for the files that it includes.
+    std::string name() const { return path.empty() ? "scenario" : path; }
+    friend bool operator==(const RunDocument&, const RunDocument&) = default;
+};
+
+/// `document`, with the actions that `run` has beyond the faults of its text.
+RunDocument with_actions_from(RunDocument document, const Recording& run);
+
+struct DocumentError {
+    std::int32_t line = 0;  ///< in the text; 0: elsewhere, such as in an included file or an action
+    std::int32_t column = 0;
+    std::string message;
+};
+std::expected<scenario::Scenario, std::vector<DocumentError>> load(const RunDocument& document,
+                                                                   std::string_view language);
+
+/// The document of a run that has these `PATH=VALUE` too, or that is another variant. If the text
+/// cannot be changed in place, the result has that of `fixed`, and no path: it must not replace a
+/// file with comments.
+RunDocument with_fix(const RunDocument& document, const std::vector<std::string>& settings,
+                     const Recording& fixed);
+
+/// The text, with the actions among its faults, so that at `path` it gives the trace of `run`.
+/// Nothing if only the normalized text does.
+std::optional<std::string> saved_text(const RunDocument& document, const Recording& run,
+                                      const std::string& path);
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,142 @@
+// A scenario is edited next to its stage, and nothing that the user has done gets lost.
+
+#include "gui/editor/editing.h"
+#include "gui/editor/scenario_editor.h"
+#include "sim/scenario/load.h"
+#include "tests/gui/support/scripted_window.h"
+
+#include <QDropEvent>
+#include <QElapsedTimer>
+#include <QFile>
+#include <QMimeData>
+#include <QTemporaryDir>
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+constexpr auto shop_file = R"(# The shop, as it runs in production.
+scenario: shop
+title: Shop
+cluster:
+  brokers: 3
+  topics:
+    orders: {replicas: [[1, 2, 3]]}
+clients:
+  shop:
+    producer: {acks: 1, linger.ms: 0}  # for speed
+    send: {topic: orders, count: 10, every: 100ms}
+faults:
+  - {at: 450ms, do: {cut: [broker-1, [broker-2, broker-3]]}, for: 1s}
+  - {at: 750ms, do: {crash: broker-1}, for: 15s}
+expect: {lost-acked: 0}
+)";
+
+class EditedFile : public testing::Test, public ScriptedWindow {
+protected:
+    EditedFile() {
+        write(QString::fromUtf8(shop_file));
+        line(u"open "_s + path());
+    }
+    QString path() const { return folder_.filePath(u"shop.yaml"_s); }
+    void write(const QString& text) const {
+        QFile file(path());
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(text.toUtf8());
+    }
+    QString read() const {
+        QFile file(path());
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    }
+    void act() { lines({"seek 200ms", "menu node:broker-3 pause/for-2s"}); }
+    static std::size_t faults_in(const gui::Workspace& of) {
+        return of.recording().report().faults.size();
+    }
+    std::int64_t sent() const { return workspace.recording().report().counts.sent; }
+    /// The system tells of a changed file when it likes.
+    void wait_until_sent(std::int64_t count) {
+        QElapsedTimer clock;
+        for (clock.start(); clock.elapsed() < 10'000 && sent() != count;)
+            QApplication::processEvents(QEventLoop::AllEvents, 20);
+        ASSERT_EQ(sent(), count);
+    }
+    gui::ScenarioEditor& editor() { return *window.findChild<gui::ScenarioEditor*>(); }
+
+private:
+    QTemporaryDir folder_;
+};
+
+TEST_F(EditedFile, typing_reruns_at_the_same_time_with_the_actions_and_shows_errors_at_their_line) {
+    act();
+    lines({"seek 3s", "click button:edit"});
+    editor().goTo(11, 35);
+    lines({"key Backspace", "type x", "expect Line 11:", "expect last text that was valid"});
+    EXPECT_EQ(sent(), 10);
+    lines({"key Backspace", "type 2", "refuse Line 11:", "expect shop.yaml, not saved"});
+    EXPECT_EQ(sent(), 20);
+    EXPECT_EQ(faults_in(workspace), 3U);
+    EXPECT_EQ(workspace.playback()->time(), core::Instant{core::seconds(3).ns});
+    EXPECT_EQ(workspace.branches().size(), 3U) << "a series of edits is one branch";
+    workspace.undo();
+    EXPECT_TRUE(editor().text().contains(u"count: 10"_s));
+}
+
+TEST_F(EditedFile, a_setting_is_completed) {
+    lines({"click button:edit"});
+    editor().goTo(10, 37);
+    lines({"type , enable.idem", "expect a producer setting, default true", "key Return",
+           "type false"});
+    EXPECT_TRUE(editor().text().contains(u"linger.ms: 0, enable.idempotence: false}"_s));
+}
+
+TEST_F(EditedFile, a_fix_and_an_action_are_saved_among_the_comments_and_give_the_same_trace) {
+    lines({"click button:applyFix"});
+    act();
+    line(u"save "_s + path());
+    EXPECT_TRUE(read().startsWith(u"# The shop, as it runs"_s));
+    EXPECT_TRUE(read().contains(u"{acks: all, linger.ms: 0}  # for speed"_s)) << qPrintable(read());
+    EXPECT_EQ(sim::Recording::make(sim::scenario::load_file(gui::fromQt(path())).value())->hash(),
+              workspace.recording().hash());
+    write(read().replace(u"count: 10"_s, u"count: 12"_s));
+    wait_until_sent(12);
+    EXPECT_EQ(faults_in(workspace), 3U) << "the saved action must not happen twice";
+}
+
+TEST_F(EditedFile, a_change_on_disk_keeps_the_actions) {
+    act();
+    write(read().replace(u"count: 10"_s, u"count: 12"_s));
+    wait_until_sent(12);
+    EXPECT_EQ(faults_in(workspace), 3U);
+}
+
+TEST_F(EditedFile, quitting_keeps_the_actions_until_they_are_undone) {
+    window.editing().setKeeps(true);
+    act();
+    window.close();
+    for (const std::size_t expected : {3U, 2U}) {
+        ScriptedWindow later;
+        later.window.editing().setKeeps(true);
+        later.line(u"open "_s + path());
+        EXPECT_EQ(faults_in(later.workspace), expected);
+        later.workspace.undo();
+        later.window.close();
+    }
+}
+
+TEST_F(EditedFile, a_dropped_file_opens_and_becomes_a_recent_one) {
+    lines({"open life-of-a-record"});
+    QMimeData files;
+    files.setUrls({QUrl::fromLocalFile(path())});
+    QDragEnterEvent enter({9, 9}, Qt::CopyAction, &files, Qt::LeftButton, Qt::NoModifier);
+    QDropEvent drop({9, 9}, Qt::CopyAction, &files, Qt::LeftButton, Qt::NoModifier);
+    QApplication::sendEvent(&window, &enter);
+    QApplication::sendEvent(&window, &drop);
+    lines({"wait idle", "expect acknowledged records lost", "open life-of-a-record",
+           "key Ctrl+Shift+O"});
+    line(u"choose "_s + path());
+    EXPECT_EQ(workspace.recording().scenario().id, "shop");
+}
+
+}  // namespace
+}  // namespace brokerscope::tests
