@@ -170,7 +170,7 @@ QTabWidget* MainWindow::tabs(const QString& name) {
     return made;
 }
 
-void MainWindow::layOut() {
+void MainWindow::makePanels() {
     top_ = new TopBar(workspace_, commands_, this);
     world_ = new WorldPanel(workspace_, this);
     timeline_ = new TimelinePanel(workspace_, commands_, this);
@@ -200,10 +200,13 @@ void MainWindow::layOut() {
 
     lesson_ = new LessonPanel(workspace_, this);
     lesson_->hide();
+}
 
+void MainWindow::layOut() {
+    makePanels();
     across_ = new QSplitter(Qt::Horizontal, this);
     across_->setHandleWidth(1);
-    for (QWidget* part : std::initializer_list<QWidget*>{editor_, world_, side_})
+    for (QWidget* part : std::initializer_list<QWidget*>{editor_, makeMiddle(), side_})
         across_->addWidget(part);
     editor_->hide();
     across_->setStretchFactor(1, 1);
@@ -351,6 +354,7 @@ void MainWindow::onPresenter() {
     side_->setVisible(!presenting && !lesson_->active());
     bottom_->hide();
     fitTimeline();
+    fitTracks();
     if (presenting)
         showForNow(world_->shows());
     else if (world_->shows() == WorldPanel::Shows::stage)

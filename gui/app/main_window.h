@@ -50,6 +50,7 @@ class ServeBar;
 
 class SandboxPage;
 class TopBar;
+class TracksPanel;
 class VerdictPanel;
 class BytesPanel;
 
@@ -121,6 +122,7 @@ public:
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
 
@@ -140,6 +142,9 @@ private:
     void connectActing();
     void connectComparison();
     void connectProblems();
+    /// The stage, and the tracks below it.
+    QWidget* makeMiddle();
+    void fitTracks();
     void connectEditing();
     void showEditor(bool shown);
     /// A scenario, a saved sandbox or a trace.
@@ -157,6 +162,7 @@ private:
     void onLessonStep();
     void fitTimeline();
     void onLessonClosed();
+    void makePanels();
     void layOut();
     void restyle();
     void retranslate();
@@ -203,6 +209,8 @@ private:
     QStackedWidget* pages_;
     TopBar* top_ = nullptr;
     WorldPanel* world_ = nullptr;
+    TracksPanel* tracks_ = nullptr;
+    bool wants_tracks_ = true;
     TimelinePanel* timeline_ = nullptr;
     Editing* editing_ = nullptr;
     EditPanel* editor_ = nullptr;

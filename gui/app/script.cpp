@@ -16,6 +16,7 @@
 #include <QApplication>
 #include <QMenu>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QTabBar>
 #include <QTabWidget>
 
@@ -92,6 +93,10 @@ QString Script::step(const QString& line) {
     if (command.isEmpty() || command.startsWith(u'#')) return {};
     const QString verb = command.section(u' ', 0, 0);
     const QString rest = command.section(u' ', 1).trimmed();
+    // Scripts of earlier releases move on from the start of a run, and expect to see all of it.
+    static const QRegularExpression moves(
+        u"^(seek|step|key (Space|Right|E)$|click button:(play|on|forward)$)"_s);
+    if (moves.match(command).hasMatch()) window_.leaveOpeningProblem();
     QString why;
     if (verb == u"click"_s || verb == u"double"_s || verb == u"menu"_s || verb == u"drag"_s)
         why = pointing(verb, rest);
@@ -283,8 +288,6 @@ QString Script::drag(const QString& target, const QString& to) {
 
 QString Script::going(const QString& verb, const QString& rest) {
     Workspace& workspace = window_.workspace();
-    // Scripts of earlier releases count from the start of a run, and expect to see all of it.
-    if (verb == u"seek"_s || verb == u"step"_s) window_.leaveOpeningProblem();
     if (verb == u"open"_s) {
         if (!window_.openSandbox(rest))
             window_.openScenario(rest.section(u' ', 0, 0), rest.section(u' ', 1, 1));

@@ -48,6 +48,7 @@ void MainWindow::connectComparison() {
             bottom_->hide();
         }
         side_->setVisible(!comparing && !workspace_.presenter());
+        fitTracks();
         if (starts) {
             fits_differences_ = true;
             showBottom(Bottom::differences);

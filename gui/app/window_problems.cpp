@@ -1,24 +1,69 @@
-// The window and the problems of the open run.
+// The window and what it shows of a whole run: its problems and its tracks.
 
 #include "gui/app/main_window.h"
+#include "gui/editor/edit_panel.h"
+#include "gui/engine/truncated.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/comparison.h"
 #include "gui/panels/problems_panel.h"
+#include "gui/panels/tracks_panel.h"
 #include "gui/panels/verdict_panel.h"
+#include "sim/teach/problems/problem_words.h"
 
 #include <QTabWidget>
+#include <QVBoxLayout>
 
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
 
+QWidget* MainWindow::makeMiddle() {
+    auto* middle = new QWidget(this);
+    tracks_ = new TracksPanel(workspace_, middle);
+    tracks_->hide();
+    auto* rows = new QVBoxLayout(middle);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    rows->addWidget(world_, 1);
+    rows->addWidget(tracks_);
+    connect(world_, &WorldPanel::restaged, this,
+            [this] { tracks_->setPartition(world_->staging().zoom); });
+    return middle;
+}
+
+/// They show the future, and take height that a small window or a second stage needs.
+void MainWindow::fitTracks() {
+    constexpr int roomy = 720;
+    tracks_->setVisible(wants_tracks_ && height() >= roomy && showsResults(workspace_) &&
+                        !lesson_->active() && !workspace_.actsElsewhere() &&
+                        !workspace_.presenter() && !comparison_->comparing());
+}
+
+void MainWindow::resizeEvent(QResizeEvent* event) {
+    QMainWindow::resizeEvent(event);
+    fitTracks();
+}
+
 void MainWindow::connectProblems() {
+    add(CommandGroup::view, u"viewTracks"_s, {"Tracks", "轨道"},
+        {QKeySequence(Qt::Key_V, Qt::Key_T)},
+        [this] {
+            wants_tracks_ = !wants_tracks_;
+            fitTracks();
+        },
+        {.enabled = [this] { return open() && !lesson_->active(); },
+         .checked = [this] { return wants_tracks_; }});
     connect(problems_, &ProblemsPanel::listed, this, [this] {
         const sim::Problems* found = problems_->problems();
         QString title = workspace_.say({"Problems", "问题"});
         if (found != nullptr && !found->list().empty()) title += u" %1"_s.arg(found->list().size());
         side_->setTabText(side_->indexOf(problems_), title);
         world_->setCountsAreButtons(found != nullptr);
+        editor_->showResult(found == nullptr ? QString()
+                            : found->list().empty()
+                                ? workspace_.say({"No problems in this run", "这次运行没有问题"})
+                                : toQt(title_of(found->list().front())));
+        fitTracks();
     });
     connect(problems_, &ProblemsPanel::stagingWanted, this,
             [this](const sim::stage::Options& options) {
@@ -50,7 +95,6 @@ void MainWindow::leaveOpeningProblem() {
     if (!open() || !problems_->isAsOpened()) return;
     problems_->stayHere();
     workspace_.playback()->toStart();
-    workspace_.playback()->set_landmarks({});
     world_->setStaging({});
     if (sideShown(Side::problems)) showSide(Side::inspector);
 }

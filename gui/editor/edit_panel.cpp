@@ -20,6 +20,7 @@ EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
       file_(wrapped({}, u"quiet"_s, this)),
       editor_(new ScenarioEditor(workspace, this)),
       errors_(new QListWidget(this)),
+      result_(wrapped({}, u"title"_s, this)),
       note_(wrapped({}, u"quiet"_s, this)) {
     setObjectName(u"editPanel"_s);
     setBackgroundRole(QPalette::Base);
@@ -34,6 +35,7 @@ EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
     rows->addWidget(file_);
     rows->addWidget(editor_, 1);
     rows->addWidget(errors_);
+    rows->addWidget(result_);
     rows->addWidget(note_);
 
     pause_.setSingleShot(true);
@@ -58,6 +60,8 @@ void EditPanel::flush() {
     pause_.stop();
     editing_.setText(editor_->text());
 }
+
+void EditPanel::showResult(const QString& result) { result_->setText(result); }
 
 void EditPanel::refresh() {
     const sim::RunDocument* document = editing_.document();
@@ -84,6 +88,7 @@ void EditPanel::refresh() {
                              : workspace_.say({"Line %1: %2", "第 %1 行：%2"})
                                    .arg(QString::number(error.line), toQt(error.message)));
     errors_->setVisible(errors_->count() > 0);
+    result_->setVisible(errors_->count() == 0);
     note_->setText(workspace_.say(
         errors_->count() > 0
             ? sim::Bilingual{"The stage shows the last text that was valid.",

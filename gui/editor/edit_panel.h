@@ -20,6 +20,8 @@ public:
 
     /// Does not wait for that pause. For scripts, and before a save.
     void flush();
+    /// The run's first problem, since a narrow window has no room for the Problems panel too.
+    void showResult(const QString& result);
 
 private:
     void refresh();
@@ -29,6 +31,7 @@ private:
     QLabel* file_;
     ScenarioEditor* editor_;
     QListWidget* errors_;
+    QLabel* result_;
     QLabel* note_;
     QTimer pause_;
     const sim::Recording* first_ = nullptr;  ///< of the open file; another one clears the undo list

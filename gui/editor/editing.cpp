@@ -222,7 +222,10 @@ std::optional<SaveResult> Editing::save(const QString& file) {
              "这次运行无法在保留注释和变体的前提下写入该文件。请另存为其他名称。"}));
     if (!text) return std::nullopt;
     const QString bytes = has_crlf_ ? toQt(*text).replace(u"\n"_s, u"\r\n"_s) : toQt(*text);
-    const FileKind kind = text->contains("\nlesson:") ? FileKind::lesson : FileKind::scenario;
+    // A lesson can be edited here, but an action would change the run that it is about.
+    const bool is_edited_lesson =
+        is_same_file && *text == now->text && *text != on_disk_ && text->contains("\nlesson:");
+    const FileKind kind = is_edited_lesson ? FileKind::lesson : FileKind::scenario;
     SaveResult saved = saveFile(file, bytes.toUtf8(), kind, workspace_.language());
     if (!saved) return saved;
     saved_ = workspace_.sharedRecording();

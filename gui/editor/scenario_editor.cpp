@@ -29,7 +29,8 @@ private:
     void highlightBlock(const QString& line) override {
         // A quoted text comes first, so that nothing in it counts as a key or a comment.
         static const QRegularExpression parts(
-            uR"("(?:[^"\\]|\\.)*"|(?<comment>(?<!\S)#.*)|(?<key>(?<![\w.-])[\w.-]+(?=:(?:\s|$))))"_s);
+            uR"("(?:[^"\\]|\\.)*"|(?<comment>(?<!\S)#.*)|)"
+            uR"((?<key>(?<![\w.-])[\w.-]+(?=:(?:\s|$))))"_s);
         for (const QRegularExpressionMatch& match : parts.globalMatch(line)) {
             const auto paint = [&](const QColor& color) {
                 setFormat(static_cast<int>(match.capturedStart()),
@@ -130,8 +131,8 @@ void ScenarioEditor::keyPressEvent(QKeyEvent* event) {
         return offerCompletions(true);
     if (is_enter) {
         const QString line = textCursor().block().text().left(textCursor().positionInBlock());
-        const qsizetype spaces =
-            std::ranges::find_if(line, [](QChar c) { return c != u' '; }) - line.begin();
+        qsizetype spaces = 0;
+        while (spaces < line.size() && line[spaces].isSpace()) ++spaces;
         return insertPlainText(u'\n' + QString(spaces + (line.endsWith(u':') ? 2 : 0), u' '));
     }
     QPlainTextEdit::keyPressEvent(event);

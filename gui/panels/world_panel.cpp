@@ -126,11 +126,11 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
         connect(canvas, &Canvas::clicked, this, [this](const QString& entity) {
             if (taker_) taker_(entity);
         });
-    connect(&workspace_, &Workspace::pictureChanged, this, &WorldPanel::tellTimes);
     watchWorkspace();
 }
 
 void WorldPanel::watchWorkspace() {
+    connect(&workspace_, &Workspace::pictureChanged, this, &WorldPanel::tellTimes);
     connect(logs_, &Canvas::wheeled, this, &WorldPanel::scrollLogs);
     connect(&workspace_, &Workspace::themeChanged, this, &WorldPanel::divide);
     connect(&workspace_, &Workspace::focusChanged, this, &WorldPanel::followFocus);
@@ -320,6 +320,7 @@ void WorldPanel::restage() {
     space_time_->refresh();
     stage_->refresh();
     second_->setStaging(staging());
+    Q_EMIT restaged();
 }
 
 /// Whoever points at a partition, or at something in it, wants to see its log.

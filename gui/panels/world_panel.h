@@ -73,6 +73,9 @@ public:
     /// The same, as a person writes it.
     void askWhatToFind();
 
+Q_SIGNALS:
+    void restaged();
+
 protected:
     void resizeEvent(QResizeEvent* event) override;
     void paintEvent(QPaintEvent* event) override;

@@ -5,6 +5,7 @@
 #include "sim/app/web/viewer.h"
 #include "sim/scenario/load.h"
 #include "sim/session/stored_run.h"
+#include "sim/teach/playback/tracks_view.h"
 #include "sim/tell/report/report_text.h"
 
 namespace brokerscope::sim::web {
@@ -29,7 +30,18 @@ public:
         playhead.advance(seconds);
         if (Reel* beside = viewer_.beside())
             beside->seek(playhead.at_end() ? beside->recording().end() : playhead.time());
+        // They take height that a small window or a second stage needs.
+        constexpr double roomy = 520;
+        const bool has_tracks = !context_.is_slide && viewer_.beside() == nullptr &&
+                                size.width >= narrow_width && size.height >= roomy;
+        if (has_tracks) size.height -= TracksView::height;
         Frame frame = viewer_.frame(size, bar_width);
+        if (has_tracks)
+            frame.panes.push_back(
+                {.at = {0, size.height},
+                 .list = tracks_view_.draw(
+                     tracks(), playhead,
+                     {*context_.theme, context_.language, {size.width, TracksView::height}})});
         if (context_.is_slide) return frame;
         if (const auto step = problems().step_at(playhead.position().event))
             frame.state["step"] = *step;
@@ -40,7 +52,13 @@ public:
     Reply command(std::string_view name, const Json& request) override {
         if (name == "explain")
             return explain_run(*viewer_.recording(), variants(), request, context_);
-        if (name == "look") problems_.reset();
+        if (name == "look") {
+            problems_.reset();
+            tracked_ = {};
+        }
+        if (name == "press" && tracks_view_.press(request.at("entity").get<std::string>(),
+                                                  request.value("across", 0.5), viewer_.playhead()))
+            return Json::object();
         if (on_problems(name, request)) {
             has_changed_ = true;
             return Json::object();
@@ -68,6 +86,14 @@ public:
     }
 
 private:
+    const RunTracks& tracks() {
+        if (const std::pair wanted(viewer_.recording(), viewer_.zoom()); tracked_ != wanted) {
+            tracked_ = wanted;
+            tracks_ = tracks_of(*wanted.first, wanted.second, context_.language);
+        }
+        return tracks_;
+    }
+
     Problems& problems() {
         const RecordingPtr& run = viewer_.recording();
         if (problems_ && problems_->recording() == run) return *problems_;
@@ -195,6 +221,9 @@ private:
     Source source_;
     Viewer viewer_;
     std::optional<Problems> problems_;
+    std::pair<RecordingPtr, std::string> tracked_;  // the run and the zoom that `tracks_` is for
+    RunTracks tracks_;
+    TracksView tracks_view_;
     std::pair<RecordingPtr, std::string> fixed_;  // the latest run with a fix, and its result
     bool has_changed_ = true;
 };

@@ -60,6 +60,7 @@ public:
     void set_focus(EntityIds focus, EntityIds kept, bool finds);
     void set_refusal(ActionRule refusal) { refusal_ = std::move(refusal); }
     void set_staging(const stage::Options& staging) { staging_.follow(staging); }
+    const std::string& zoom() const { return staging_.options().zoom; }
     void make_counts_buttons() { counts_are_buttons_ = true; }
 
     Frame frame(scene::Size size, double bar_width);

@@ -1,4 +1,4 @@
 brokerscope_library(sim/teach/playback
-    SOURCES marks.cpp playhead.cpp playhead_pace.cpp views.cpp
+    SOURCES marks.cpp playhead.cpp playhead_pace.cpp run_tracks.cpp tracks_view.cpp views.cpp
     DEPENDS sim/session sim/tell/scene sim/judge/view sim/scenario sim/tell/stage
     LIBRARIES fmt::fmt)

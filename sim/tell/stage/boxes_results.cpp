@@ -67,8 +67,9 @@ private:
         const auto all = source_.history.handled.of({reader_.name, partition}, source_.now());
         count_ += std::ssize(all);
         // An aborted transaction undoes its work, and the processor goes back to do it again.
-        if (const scenario::ConsumerSpec* spec = source_.spec(reader_);
-            spec != nullptr && spec->process.commit.when == scenario::Commit::When::in_transaction) {
+        const scenario::ConsumerSpec* spec = source_.spec(reader_);
+        using When = scenario::Commit::When;
+        if (spec != nullptr && spec->process.commit.when == When::in_transaction) {
             core::Offset furthest{-1};
             for (const Handled& one : all) {
                 if (one.value.offset <= furthest) ++redone_;

@@ -40,20 +40,24 @@ double draw_headline_buttons(Pad& pad, Rect line, const Options& options) {
     return line.x + width;
 }
 
-void draw_score(Pad& pad, Rect line, const HarmCounts& harm, bool has_buttons) {
-    struct Score {
-        std::string id;
-        std::string text;
-        std::int64_t count = 0;
-        std::optional<HarmSign> sign;
-    };
+namespace {
+
+struct ScoreCount {
+    std::string id;
+    std::string text;
+    std::int64_t count = 0;
+    std::optional<HarmSign> sign;
+};
+
+/// And all of them in words, for a screen reader.
+std::pair<std::vector<ScoreCount>, std::string> scores_of(const Pad& pad, const HarmCounts& harm) {
     std::int64_t acked = 0;
     std::int64_t waiting = 0;
     for (const ProducerView& producer : pad.source.view.producers()) {
         acked += producer.acked;
         waiting += std::ssize(buffered_records(producer));
     }
-    std::vector<Score> scores;
+    std::vector<ScoreCount> scores;
     // A direct call counts as acked too, which would mislead.
     if (pad.source.cast.services.empty())
         scores.push_back({"acked", pad.say("{} acked", "{} 已确认", acked), acked, {}});
@@ -81,21 +85,28 @@ void draw_score(Pad& pad, Rect line, const HarmCounts& harm, bool has_buttons) {
           {"out-of-order", HarmSign::out_of_order, harm.out_of_order}})
         scores.push_back({id, fmt::format("{} {}", count, pad.harm_word(sign)), count,
                           count > 0 ? std::optional(sign) : std::nullopt});
-    const auto width_of = [&](const Score& score) {
+    return {std::move(scores), std::move(description)};
+}
+
+}  // namespace
+
+void draw_score(Pad& pad, Rect line, const HarmCounts& harm, bool has_buttons) {
+    auto [scores, description] = scores_of(pad, harm);
+    const auto width_of = [&](const ScoreCount& score) {
         return text_width(score.text, pad.bold(15)) + (score.sign ? 44 : 16);
     };
     const auto total = [&] {
         double width = 0;
-        for (const Score& score : scores) width += width_of(score);
+        for (const ScoreCount& score : scores) width += width_of(score);
         return width;
     };
     if (total() > line.width)
-        std::erase_if(scores, [](const Score& score) { return score.count == 0; });
+        std::erase_if(scores, [](const ScoreCount& score) { return score.count == 0; });
     while (!scores.empty() && total() > line.width) scores.erase(scores.begin());
     double x = line.right() - total();
     pad.begin(EntityKind::mark, "mark:score", {x, line.y, total(), line.height},
               pad.say("Records so far", "目前的消息"), description);
-    for (const Score& score : scores) {
+    for (const ScoreCount& score : scores) {
         const Rect rect{x + 4, line.y, width_of(score) - 4, line.height};
         const double lead = score.sign ? 22 : 0;
         if (has_buttons)

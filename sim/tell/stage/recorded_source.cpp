@@ -46,7 +46,10 @@ void RecordedSource::cast_nodes(const scene::Look& look) {
     const std::string topic = options_.zoom.substr(0, options_.zoom.rfind('/'));
     const bool hides_clients = options_.zoom_hides_clients && scenario.topic(topic) != nullptr;
     for (const scenario::Client& client : scenario.clients) {
-        if (hides_clients && !scene::uses_topic(client, topic)) continue;
+        if (hides_clients && !scene::uses_topic(client, topic)) {
+            cast.left_out.insert(client.id);
+            continue;
+        }
         // An instance that may be added later would tell the future.
         if (const std::string id = "node:" + client.id;
             client.dormant && node(client.id) == nullptr && !look.focus.contains(id) &&

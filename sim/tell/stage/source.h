@@ -39,6 +39,7 @@ struct Cast {
     std::vector<Topic> topics;
     std::vector<Producer> producers;
     std::vector<Reader> readers;
+    std::set<std::string> left_out = {};  ///< clients of other topics than the zoomed one
 };
 
 /// What the picture is about.

@@ -33,6 +33,7 @@ protected:
 };
 
 TEST_F(Clock, moves_only_while_the_world_plays) {
+    line(u"key Home"_s);
     const std::string before = clock();
     EXPECT_EQ(before, "0.000 s");
     line(u"wait 2s"_s);

@@ -64,6 +64,7 @@ TEST(Determinism, the_same_lines_give_the_same_pixels_and_the_same_dump) {
 TEST(Determinism, nothing_behind_the_cursor_is_in_a_dump) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "key V", "key E", "seek 15ms"});
+    it.workspace.setRevealsAll(false);  // as a lesson has it
     // The third order is written twice, at 20 ms and at half a second; the verdict comes at the
     // end.
     for (const char* later : {"shop/3", "charge: 6", "batch.retried", "dup-log"})

@@ -131,6 +131,7 @@ TEST_F(LessonFuture, two_runs_that_part_later_look_the_same_until_then) {
         sim::Recording::act(*first, parting, sim::scenario::Action{sim::scenario::Crash{{leader}}});
     const auto dumps = [&](const gui::RecordingPtr& run) {
         workspace.open(run, "run");
+        workspace.setRevealsAll(false);  // as a lesson has it
         lines({"click node:broker-1", "key V", "key E"});
         std::vector<std::string> all;
         for (const char* place : {"seek 3ms", "seek 12ms", "seek 21ms", "seek 25ms", "seek 9ms"}) {

@@ -10,8 +10,6 @@
 #include <QAbstractButton>
 #include <QLabel>
 
-#include <gmock/gmock.h>
-
 namespace brokerscope::tests {
 namespace {
 
@@ -21,7 +19,7 @@ class ProblemsOnScreen : public testing::Test, public ScriptedWindow {
 protected:
     void open(const std::string& file) {
         line(u"resize 1366x768"_s);
-        line(u"open "_s + gui::toQt(source_path("tests/inputs/files/screen/" + file)));
+        line(u"open "_s + gui::toQt(source_path("tests/inputs/files/screen/") + file));
     }
     const sim::Problems& problems() { return *window.problems().problems(); }
     std::int64_t milliseconds() const { return workspace.playback()->time().ns / 1'000'000; }
@@ -33,7 +31,7 @@ protected:
     /// Its first line is visible without scrolling.
     static bool begins_in_sight(const QLabel* label) {
         return label != nullptr && label->isVisible() && !label->text().isEmpty() &&
-               label->visibleRegion().contains(QPoint(10, label->fontMetrics().height()));
+               label->visibleRegion().contains(QPoint(10, label->fontMetrics().ascent()));
     }
 
     void expect_no_overlap() {
@@ -78,6 +76,17 @@ TEST_F(ProblemsOnScreen, counts_and_lost_records_can_be_clicked) {
            "click button:count:lost",
            "expect Cause:", "click mark:lost:cashier/46:payments/1@broker-3",
            "expect broker-2 writes cashier/46", "click node:broker-1", "expect Broker ID"});
+}
+
+TEST_F(ProblemsOnScreen, tracks_show_the_outage_of_its_partition_and_zoom_around_the_cursor) {
+    open("marketplace.yaml");
+    lines({"expect Leader of payments/1",
+           "expect 0.000 s broker-2, 8.600 s no leader, 18.125 s broker-3",
+           "expect 8.600 s broker-2 crashed", "expect Lag of ledger", "expect Produce latency"});
+    for (int i = 0; i < 8; ++i) lines({"click button:tracks-in"});
+    lines(
+        {"expect 18.069 s – 18.181 s", "click button:tracks-out", "key Home", "click track-time"});
+    EXPECT_NEAR(static_cast<double>(milliseconds()), 112, 1);
 }
 
 TEST_F(ProblemsOnScreen, play_reaches_the_loss_within_a_minute) {
@@ -162,7 +171,8 @@ TEST_F(ProblemsOnScreen, every_library_scenario_shows_its_finding_and_its_cause)
         for (const sim::ListedProblem& problem : problems().list())
             listed.insert(listed.end(), problem.checks.begin(), problem.checks.end());
         for (const sim::CheckRow& row : workspace.recording().report().checks)
-            if (row.found > 0 && row.is_asked) EXPECT_THAT(listed, testing::Contains(row.name));
+            EXPECT_TRUE(row.found == 0 || !row.is_asked || std::ranges::count(listed, row.name) > 0)
+                << row.name;
         if (listed.empty()) continue;
         ++with_problems;
         for (const char* size : {"resize 1366x768", "resize 960x540"}) {
@@ -177,7 +187,7 @@ TEST_F(ProblemsOnScreen, every_library_scenario_shows_its_finding_and_its_cause)
         if (!fix || first.count == 0) continue;
         lines({"resize 1366x768", "click button:applyFix"});
         for (const sim::ListedProblem& left : problems().list())
-            if (left.question.check == first.question.check) EXPECT_LT(left.count, first.count);
+            EXPECT_TRUE(left.question.check != first.question.check || left.count < first.count);
     }
     EXPECT_GT(with_problems, 60);
 }
