@@ -473,6 +473,9 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
             return true;
         }
     }
+    if (watched == bottom_ && comparison_ != nullptr &&
+        (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent))
+        fitTracks();
     if (event->type() == QEvent::Polish)
         if (auto* button = qobject_cast<QAbstractButton*>(watched)) leaveFocusOnClick(*button);
     return QMainWindow::eventFilter(watched, event);

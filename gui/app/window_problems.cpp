@@ -31,12 +31,13 @@ QWidget* MainWindow::makeMiddle() {
     return middle;
 }
 
-/// They show the future, and take height that a small window or a second stage needs.
+/// They show the future, and take height that a small window, a second stage or a table needs.
 void MainWindow::fitTracks() {
     constexpr int roomy = 720;
     tracks_->setVisible(wants_tracks_ && height() >= roomy && showsResults(workspace_) &&
                         !lesson_->active() && !workspace_.actsElsewhere() &&
-                        !workspace_.presenter() && !comparison_->comparing());
+                        !workspace_.presenter() && !comparison_->comparing() &&
+                        bottom_->isHidden());
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {

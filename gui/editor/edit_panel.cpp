@@ -88,7 +88,10 @@ void EditPanel::refresh() {
                              : workspace_.say({"Line %1: %2", "第 %1 行：%2"})
                                    .arg(QString::number(error.line), toQt(error.message)));
     errors_->setVisible(errors_->count() > 0);
-    result_->setVisible(errors_->count() == 0);
+    result_->setVisible(errors_->count() == 0 && !editing_.isRunning());
+    if (editing_.isRunning())
+        return note_->setText(workspace_.say({"Running the new text… Another change stops that.",
+                                              "正在运行新文本……再次修改会停止这次运行。"}));
     note_->setText(workspace_.say(
         errors_->count() > 0
             ? sim::Bilingual{"The stage shows the last text that was valid.",

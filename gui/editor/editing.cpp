@@ -51,7 +51,7 @@ Editing::Editing(Workspace& workspace, QObject* parent) : QObject(parent), works
 
 std::shared_ptr<const sim::RunDocument> Editing::shared() const {
     if (!workspace_.isOpen() || workspace_.actsElsewhere()) return nullptr;
-    return workspace_.branches().at(static_cast<std::size_t>(workspace_.currentBranch())).document;
+    return workspace_.document();
 }
 
 const sim::RunDocument* Editing::document() const { return shared().get(); }

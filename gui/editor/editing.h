@@ -28,6 +28,8 @@ public:
     QString text() const { return toQt(text_); }
     const std::vector<sim::DocumentError>& errors() const { return errors_; }
     bool isUnsaved() const;
+    /// A new text is being run.
+    bool isRunning() const { return job_ != 0; }
     /// Where to save it; empty if it has no file, or one of the library.
     QString ownFile() const;
 

@@ -47,8 +47,7 @@ Answer<RecordingPtr> make(const OpenRequest& request, const JobControl& control)
     return judged(sim::Recording::make(std::move(*loaded), request.edits, control.asker()));
 }
 
-}  // namespace
-
+/// The other forms of the library's scenario with this one's id: what could be advised.
 std::vector<scenario::Scenario> variantsOf(const scenario::Scenario& story) {
     std::vector<scenario::Scenario> variants;
     const auto path = sim::find_scenario(story.id);
@@ -62,6 +61,8 @@ std::vector<scenario::Scenario> variantsOf(const scenario::Scenario& story) {
     }
     return variants;
 }
+
+}  // namespace
 
 void JobControl::report(double part, const QString& text) const {
     Engine* engine = engine_;

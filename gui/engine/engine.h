@@ -62,9 +62,6 @@ struct OpenRequest {
 template <class T>
 using Answer = std::expected<T, QString>;  ///< or what a person reads about why not
 
-/// The other forms of the library's scenario with this one's ID, to be tried as fixes.
-std::vector<scenario::Scenario> variantsOf(const scenario::Scenario& story);
-
 class Engine : public QObject {
     Q_OBJECT
 

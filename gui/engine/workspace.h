@@ -81,7 +81,10 @@ public:
     /// A branch that differs from the start, because it has another text. It replaces the current
     /// one if that has the same name and no branches of its own, so that typing makes only one.
     void addRewrite(RecordingPtr recording, sim::RunDocument document, const std::string& name);
-    /// Of the current branch.
+    /// Of the current branch. Pre: something is open.
+    std::shared_ptr<const sim::RunDocument> document() const {
+        return branches_.at(static_cast<std::size_t>(current_)).document;
+    }
     void setDocument(sim::RunDocument document);
     /// The cursor keeps its time.
     void goToBranch(int index);

@@ -144,9 +144,11 @@ void ProblemsPanel::diagnose(bool reruns) {
         was_canceled_ = !reruns;
         job_ = workspace_.engine().postAside(
             [run = problems_->recording(), problem = problems_->list()[*chosen],
-             record = problems_->record(), reruns](const JobControl& control) {
+             record = problems_->record(), document = workspace_.document(),
+             reruns](const JobControl& control) {
                 return sim::diagnose(*run, problem,
-                                     {.variants = variantsOf(run->scenario()),
+                                     {.variants = document ? other_variants(*document, *run)
+                                                           : std::vector<scenario::Scenario>{},
                                       .record = record,
                                       .reruns = reruns,
                                       .go_on = [&control, told = 0](int done) mutable {

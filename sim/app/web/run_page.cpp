@@ -54,7 +54,7 @@ public:
             return explain_run(*viewer_.recording(), variants(), request, context_);
         if (name == "look") {
             problems_.reset();
-            tracked_ = {};
+            tracked_.first.reset();
         }
         if (name == "press" && tracks_view_.press(request.at("entity").get<std::string>(),
                                                   request.value("across", 0.5), viewer_.playhead()))

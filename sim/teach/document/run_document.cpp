@@ -59,6 +59,18 @@ RunDocument with_actions_from(RunDocument document, const Recording& run) {
     return document;
 }
 
+std::vector<scenario::Scenario> other_variants(const RunDocument& document, const Recording& run) {
+    std::vector<scenario::Scenario> others;
+    if (!with_actions_from(document, run).actions.empty()) return others;
+    std::vector<std::string> names{""};
+    for (const scenario::VariantInfo& one : run.scenario().variants) names.push_back(one.name);
+    std::erase(names, document.variant);
+    for (const std::string& name : names)
+        if (auto other = scenario::load(document.text, document.name(), {.variant = name}))
+            others.push_back(*std::move(other));
+    return others;
+}
+
 std::expected<scenario::Scenario, std::vector<DocumentError>> load(const RunDocument& document,
                                                                    std::string_view language) {
     std::vector<DocumentError> errors;

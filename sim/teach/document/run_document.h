@@ -24,6 +24,9 @@ struct RunDocument {
 /// `document`, with the actions that `run` has beyond the faults of its text.
 RunDocument with_actions_from(RunDocument document, const Recording& run);
 
+/// The other variants of its text. None if it has actions, which they would lack.
+std::vector<scenario::Scenario> other_variants(const RunDocument& document, const Recording& run);
+
 struct DocumentError {
     std::int32_t line = 0;  ///< in the text; 0: elsewhere, such as in an included file or an action
     std::int32_t column = 0;

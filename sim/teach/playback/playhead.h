@@ -103,7 +103,8 @@ public:
     /// there with `on_reached_stop`.
     void play_to(const Position& stop, double pace = 1);
     /// Play then speeds up as far as needed to reach the last of these times within about 40 s at
-    /// the default speed. Each gets an equal share of that. Pre: they ascend.
+    /// the default speed. Each gets an equal share of that. A short run keeps its pace. Pre: they
+    /// ascend.
     void set_landmarks(std::vector<core::Instant> times);
     /// On the way to a landmark, faster than the speed says.
     bool hurries() const { return leg_end_ && pace_ > 1; }

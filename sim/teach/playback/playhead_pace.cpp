@@ -28,6 +28,8 @@ constexpr double way_seconds = 20;
 constexpr double way_seconds_slow = 40;
 constexpr double way_seconds_express = 6;
 constexpr double landmarks_seconds = 40;
+/// A run that takes no longer than this is worth watching message by message.
+constexpr double unhurried_seconds = 90;
 
 /// Pre: it is not negative.
 core::Duration nearest_duration(double nanoseconds) {
@@ -138,6 +140,15 @@ std::vector<double> Playhead::gaps_until(core::Instant end, double hop_seconds) 
 void Playhead::set_landmarks(std::vector<core::Instant> times) {
     ASSERT(std::ranges::is_sorted(times));
     landmarks_ = std::move(times);
+    double whole = 0;
+    core::Instant last = start_;
+    for (auto next = visible_.begin(); next != visible_.end() && whole <= unhurried_seconds;
+         ++next) {
+        const core::Instant time = std::max(reader_.at(*next).time, start_);
+        const double hops = seconds_of(time - std::exchange(last, time)) / seconds_of(hop_);
+        whole += std::min(hops * hop_seconds_default, gap_shortest);
+    }
+    if (whole <= unhurried_seconds) landmarks_.clear();
     if (std::exchange(leg_end_, std::nullopt)) pace_ = 1;
 }
 

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 namespace brokerscope::sim {
 
@@ -37,7 +36,7 @@ public:
         paint_axis(is_zoomed);
         begin_row("faults", pad_.say("Faults and problems", "故障和问题"),
                   labels_of(tracks.faults));
-        paint_spans(tracks.faults, theme_.hairline);
+        paint_spans(tracks.faults, theme_.hairline, playhead.recording().harms());
         paint_harms(playhead.recording().harms());
         begin_row("leaders", pad_.say("Leader of {}", "{} 的 Leader", tracks.partition),
                   labels_of(tracks.leaders));
@@ -109,7 +108,8 @@ private:
     }
 
     /// Of spans that overlap, the later one is on top, and cuts the label of the earlier one.
-    void paint_spans(const std::vector<RunTracks::Span>& spans, scene::Colour fill) {
+    void paint_spans(const std::vector<RunTracks::Span>& spans, scene::Colour fill,
+                     std::span<const Harm> signs = {}) {
         for (std::size_t i = 0; i < spans.size(); ++i) {
             const RunTracks::Span& one = spans[i];
             if (!shows(one.from, one.to) ||
@@ -121,8 +121,11 @@ private:
             pad_.sketch.box(bar, 3, {one.is_outage ? theme_.frame : fill},
                             {theme_.edge, one.is_outage ? 1.0 : 0.5,
                              one.is_outage ? scene::Dash::dashed : scene::Dash::solid});
-            const double room =
-                (i + 1 < spans.size() ? x_of(spans[i + 1].from) : row_.right()) - left - 8;
+            double right = i + 1 < spans.size() ? x_of(spans[i + 1].from) : row_.right();
+            if (const auto sign = std::ranges::upper_bound(signs, one.from, {}, &Harm::time);
+                sign != signs.end())
+                right = std::min(right, x_of(sign->time) - 6);
+            const double room = right - left - 8;
             scene::TextStyle style = pad_.plain(13);
             if (fill == theme_.follower && !one.is_outage) style.colour = theme_.on_light;
             if (scene::text_width(one.label, style) <= room)
@@ -206,8 +209,8 @@ scene::DrawList TracksView::draw(const RunTracks& tracks, const Playhead& playhe
 
 bool TracksView::press(std::string_view entity, double across, Playhead& playhead) {
     if (entity == "track-time")
-        playhead.seek(from_ + core::Duration{std::llround(std::clamp(across, 0.0, 1.0) *
-                                                          static_cast<double>(span_.ns))});
+        playhead.seek(from_ + core::Duration{static_cast<std::int64_t>(
+                                  std::clamp(across, 0.0, 1.0) * static_cast<double>(span_.ns))});
     else if (entity == "button:tracks-in")
         zoom_ += span_ > axis_min ? 1 : 0;
     else if (entity == "button:tracks-out")

@@ -53,6 +53,7 @@ TEST_F(StageSpace, more_branches_take_no_more_height_and_all_can_be_reached) {
 }
 
 TEST_F(StageSpace, the_differences_take_only_the_height_of_their_rows) {
+    lines({"key V", "key T"});  // a comparison has no tracks either
     const int alone = window.world().height();
     lines({"seek 0ms", "click button:compare", "choose variant:idempotence", "wait idle"});
     EXPECT_GT(window.world().height(), alone - 85);
