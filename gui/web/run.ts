@@ -16,6 +16,8 @@ export class RunPage implements Page {
   private readonly problems: ProblemsPanel
   private readonly about = h('div')
   private readonly explanation = h('div', 'explanation')
+  /** Of the run that `explanation` is about. */
+  private hash = ''
 
   constructor(private readonly app: App, private readonly place: Place, question?: Question) {
     this.stage = new Stage(app)
@@ -53,7 +55,8 @@ export class RunPage implements Page {
       run.notice && h('p', 'error', run.notice),
       h('details', '', h('summary', '', say('Verdict: ', '结论：'), h('b', '', run.verdict)),
         h('pre', '', run.report)))
-    fill(this.explanation)
+    if (this.hash !== run.hash) fill(this.explanation)
+    this.hash = run.hash
   }
 
   private async explain(question: Question): Promise<void> {
