@@ -123,7 +123,7 @@ void Editing::restore() {
         wanted.actions.push_back(fromQt(action.toString()));
     waiting_actions_ = wanted.actions;
     workspace_.playback()->seek(core::Instant{kept[u"at"_s].toString().toLongLong()});
-    rerun(std::move(wanted), fromQt(workspace_.say({"unsaved", "未保存"})));
+    rerun(wanted, fromQt(workspace_.say({"unsaved", "未保存"})));
     if (!errors_.empty()) Q_EMIT failed();
     Q_EMIT told(
         workspace_.say({"Your unsaved changes are back. Ctrl+Z shows the file without them.",
@@ -147,7 +147,7 @@ void Editing::setText(const QString& text) {
     if (document() == nullptr || fromQt(text) == text_) return;
     sim::RunDocument wanted = whole();
     wanted.text = fromQt(text);
-    rerun(std::move(wanted), fromQt(workspace_.say({"edited", "已编辑"})));
+    rerun(wanted, fromQt(workspace_.say({"edited", "已编辑"})));
 }
 
 bool Editing::takeFile() {
@@ -160,12 +160,12 @@ bool Editing::takeFile() {
     wanted.path = fromQt(path_);
     wanted.text = text;
     wanted.variant = workspace_.branches().front().document->variant;
-    rerun(std::move(wanted), fromQt(QFileInfo(path_).fileName()));
+    rerun(wanted, fromQt(QFileInfo(path_).fileName()));
     if (!errors_.empty()) Q_EMIT failed();
     return true;
 }
 
-void Editing::rerun(sim::RunDocument wanted, const std::string& name) {
+void Editing::rerun(const sim::RunDocument& wanted, const std::string& name) {
     workspace_.engine().cancel(std::exchange(job_, 0));
     text_ = wanted.text;
     const auto loaded = load(wanted, workspace_.language());

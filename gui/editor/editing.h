@@ -54,7 +54,7 @@ Q_SIGNALS:
 private:
     std::shared_ptr<const sim::RunDocument> shared() const;
     sim::RunDocument whole() const;
-    void rerun(sim::RunDocument wanted, const std::string& name);
+    void rerun(const sim::RunDocument& wanted, const std::string& name);
     void restore();
     void followBranch();
 

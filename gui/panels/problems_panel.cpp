@@ -123,9 +123,10 @@ bool ProblemsPanel::press(const std::string& entity) {
 void ProblemsPanel::goThere() {
     Playback& playback = *workspace_.playback();
     goes_there_ = goes_there_ && !playback.playing() && playback.position() == left_at_;
-    if (!goes_there_ || !problems_) return;
+    const sim::Problems* found = problems();
+    if (!goes_there_ || found == nullptr) return;
     showOnStage();
-    if (problems_->chosen()) playback.seek(problems_->event());
+    if (found->chosen()) playback.seek(found->event());
     left_at_ = playback.position();
 }
 

@@ -104,10 +104,9 @@ void ProblemsPanel::fill() {
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(grid, grid, grid, grid);
     column->setSpacing(grid * 3 / 4);
-    if (problems_) {
-        if (problems_->recording() == fixed_.lock())
-            addParagraph(*column, fixed_result_, u"pass"_s);
-        for (std::size_t i = 0; i < problems_->list().size(); ++i) addProblem(*column, i);
+    if (const sim::Problems* found = problems()) {
+        if (found->recording() == fixed_.lock()) addParagraph(*column, fixed_result_, u"pass"_s);
+        for (std::size_t i = 0; i < found->list().size(); ++i) addProblem(*column, i);
         addSummary(*column);
     } else if (workspace_.isOpen()) {
         addParagraph(

@@ -13,7 +13,6 @@ namespace brokerscope::sim {
 namespace {
 
 using scenario::Shape;
-using Choice = Completions::Choice;
 
 /// The keys and lists around the end of a text.
 class CursorPath {
@@ -99,7 +98,7 @@ private:
     std::size_t indentation_ = 0;
 };
 
-void add_keys(const Shape& shape, std::vector<Choice>& choices) {
+void add_keys(const Shape& shape, std::vector<Completions::Choice>& choices) {
     for (const scenario::Key& key : shape.keys)
         if (!key.pending)
             choices.push_back({std::string(key.name) + ": ",
@@ -116,7 +115,8 @@ void add_keys(const Shape& shape, std::vector<Choice>& choices) {
             choices.push_back({std::string(kind) + ": ", "an event"});
 }
 
-void add_values(const Shape* shape, const core::ConfigKey* setting, std::vector<Choice>& choices) {
+void add_values(const Shape* shape, const core::ConfigKey* setting,
+                std::vector<Completions::Choice>& choices) {
     if (shape != nullptr)
         for (const std::string_view word : shape->words) choices.push_back({std::string(word), {}});
     if (setting != nullptr && !setting->choices.empty())
@@ -149,11 +149,12 @@ Completions completions_after(std::string_view before) {
     else if (shape != nullptr)
         add_keys(shape->takes_map() || shape->item == nullptr ? *shape : *shape->item,
                  found.choices);
-    std::erase_if(found.choices, [&](const Choice& one) {
+    std::erase_if(found.choices, [&](const Completions::Choice& one) {
         return !one.text.contains(path.word) || one.text == path.word;
     });
-    std::ranges::stable_partition(
-        found.choices, [&](const Choice& one) { return one.text.starts_with(path.word); });
+    std::ranges::stable_partition(found.choices, [&](const Completions::Choice& one) {
+        return one.text.starts_with(path.word);
+    });
     return found;
 }
 
