@@ -137,9 +137,15 @@ expect: {acked: 1}"""
 
 
 @pytest.mark.parametrize("release", ["3.3", "3.6"])
-def test_safe_settings_pass_on_an_older_release(audit, release):
+def test_safe_settings_pass_one_model_on_an_older_release(audit, release):
     words = f"safe-server.properties --kafka {release} --runs 5 --require at-least-once"
-    assert f"Not guaranteed: Kafka {release} lacks KIP-966 (fixed in 4.1.0)" in audit(words)
+    report = audit(f"{words} --faults one-broker")
+    assert f"Not guaranteed: Kafka {release} lacks KIP-966 (fixed in 4.1.0)" in report
+
+
+def test_combined_models_lose_records_on_an_older_release(audit):
+    report = audit("safe-server.properties --kafka 3.3 --runs 5 --require at-least-once", 1)
+    assert "KIP-903 (fixed in 3.5.0). Upgrade to Kafka 4.1.0" in report
 
 
 @pytest.mark.parametrize(
