@@ -17,6 +17,8 @@
 #include <QUrl>
 #include <QVBoxLayout>
 
+#include <utility>
+
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
@@ -127,6 +129,7 @@ void VerdictPanel::retheme() {
 void VerdictPanel::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     retheme();  // only now the table has the font that it will be painted with
+    showVerdict();
 }
 
 void VerdictPanel::showVerdict() {
@@ -138,7 +141,11 @@ void VerdictPanel::showVerdict() {
     account_->setVisible(!account_->text().isEmpty());
     showReason();
     if (showsResults(workspace_)) {
-        if (!explanation_ || explained_in_ != workspace_.language()) explain(check_);
+        // The Problems panel does the same reruns, so a closed panel waits until it is shown.
+        if (!isVisible())
+            workspace_.engine().cancel(std::exchange(job_, 0));
+        else if (!explanation_ || explained_in_ != workspace_.language())
+            explain(check_);
     } else {
         if (job_ != 0) workspace_.engine().cancel(job_);
         job_ = 0;
