@@ -12,10 +12,9 @@ foreach(module
         experiment/rerun experiment/remedy experiment/explain experiment/generate experiment/sweep
         experiment/fault_search experiment/audit
         live/security live/data live/snapshot live/serve live/crash_test
-        teach/actions teach/playback teach/problems teach/document
+        teach/actions teach/playback teach/problems teach/document teach/viewer teach/search
         teach/lesson/model teach/lesson/challenge teach/lesson/play
         teach/lesson/publish teach/lesson/lint teach/sandbox/model teach/sandbox/screen
-        teach/sandbox/continued
         app/web app/bench app/cli
         compat)
     add_subdirectory(${module})

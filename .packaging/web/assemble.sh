@@ -11,22 +11,27 @@ rm -rf "$app"
 mkdir "$app"
 emscripten=("$tools"/emscripten/lib/emscripten-*)
 
-# Comments and indentation are half of these files, and the server need not compress them.
-minified() {
-    node "${emscripten[0]}/tools/acorn-optimizer.mjs" "$1" --minify-whitespace --export-es6
-}
-
 .ci/install node gui/web/package.json "$tools/web-node"
-"$tools/web-node/node_modules/.bin/tsc" --project gui/web --outDir "$app"
+modules=$(realpath "$tools/web-node/node_modules")
+# The compiler looks for packages next to the sources.
+rm -rf "$build/page"
+mkdir "$build/page"
+cp gui/web/*ts gui/web/{package,tsconfig}.json "$build/page"
+ln -s "$modules" "$build/page/node_modules"
+"$modules/.bin/tsc" --project "$build/page" --outDir "$app"
 rm "$app/app.js" "$app/page.js" "$app/protocol.js"  # only types
 # A service worker is not a module in every browser, and some servers do not know the suffix .mjs.
 sed -i '/^export {};$/d' "$app/offline.js"
 sed -i 's/engine[.]mjs/engine.js/' "$app/worker.js"
-minified "$build/bin/engine.mjs" >"$app/engine.js"
+cp "$build/bin/engine.mjs" "$app/engine.js"
 zstd -19 --long=24 --quiet --stdout "$build/bin/engine.wasm" >"$app/engine.bin"
-minified "$tools/web-node/node_modules/fzstd/esm/index.mjs" >"$app/fzstd.js"
-cp "$tools/web-node/node_modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"
+cp "$modules/fzstd/esm/index.mjs" "$app/fzstd.js"
+cp "$modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"
 cp gui/web/index.html gui/web/style.css "$app"
+# The server need not compress these files.
+esbuild=("$modules/.bin/esbuild" --log-level=error --charset=utf8 --allow-overwrite --outdir="$app")
+NODE_PATH=$modules "${esbuild[@]}" --bundle --format=esm "$app/text_editor.js"
+"${esbuild[@]}" --minify "$app"/*.js "$app/style.css"
 cp .packaging/brokerscope.svg "$app/icon.svg"
 
 # The GUI's fonts, so that text is as wide as the engine has measured it. Only the characters that
@@ -41,7 +46,8 @@ done
 
 # The site contains these libraries, so it carries their licenses.
 tail --lines=+1 LICENSE gui/fonts/*.LICENSE.txt "$tools"/web-sources/*/debian/copyright \
-    "$tools"/web-node/node_modules/{fzstd/LICENSE,gifenc/LICENSE.md} \
+    "$modules"/{fzstd/LICENSE,gifenc/LICENSE.md,@{codemirror,lezer,marijn}/*/LICENSE} \
+    "$modules"/{crelt,style-mod,w3c-keyname}/LICENSE \
     "${emscripten[0]}"/{LICENSE,system/lib/libc/musl/COPYRIGHT,system/lib/libcxx/LICENSE.TXT} \
     /usr/share/doc/{nlohmann-json3-dev,libboost-dev}/copyright >"$app/licenses.txt"
 

@@ -7,11 +7,13 @@ brokerscope_library(gui/app QT
         main_window.cpp
         opener.cpp
         options.cpp
+        retired_controls.cpp
         script.cpp
         start.cpp
         ui_dump.cpp
         window_commands.cpp
         window_compare.cpp
+        window_documents.cpp
         window_editing.cpp
         window_files.cpp
         window_lesson.cpp
@@ -19,7 +21,7 @@ brokerscope_library(gui/app QT
         window_sandbox.cpp
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/teach/lesson/model
             sim/teach/lesson/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace
-            sim/scenario gui/editor sim/teach/problems
+            sim/scenario gui/editor gui/audit sim/teach/problems sim/teach/actions
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

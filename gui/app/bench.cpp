@@ -53,6 +53,18 @@ private:
 
 }  // namespace
 
+void benchFirstPicture(MainWindow& window) {
+    QElapsedTimer clock;
+    clock.start();
+    const auto tell = [&window, clock] {
+        window.repaint();
+        std::printf("first picture: %lld ms\n", static_cast<long long>(clock.elapsed()));
+    };
+    QObject::connect(
+        &window.workspace(), &Workspace::opened, &window, tell,
+        static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+}
+
 void bench(MainWindow& window, int frames) {
     if (window.sandbox() != nullptr || !window.workspace().isOpen()) {
         std::printf("first screen: %.0f ms of CPU time since startup\n",
@@ -80,7 +92,7 @@ void bench(MainWindow& window, int frames) {
     const core::Duration way = playback.time() - playback.start();
     Times jumps;
     Times steps;
-    constexpr int jumps_count = 200;
+    const int jumps_count = std::max(frames / 3, 1);
     for (std::int64_t i = 0; i < jumps_count; ++i) {
         const std::int64_t share = i * 73 % jumps_count;
         jumps.measure([&] {

@@ -17,6 +17,7 @@
 #include "gui/panels/follow_panel.h"
 #include "gui/panels/inspector_panel.h"
 #include "gui/panels/problems_panel.h"
+#include "gui/panels/search_panel.h"
 #include "gui/panels/serve_bar.h"
 #include "gui/panels/top_bar.h"
 #include "gui/panels/verdict_panel.h"
@@ -119,7 +120,9 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
     connectComparison();
     connectProblems();
     connectEditing();
+    connectDocuments();
     addQuitCommand();
+    nestMenus();
     top_->fill();
     connect(pages_, &QStackedWidget::currentChanged, this, &MainWindow::showPage);
     connect(top_, &TopBar::searchWanted, this, [this](const QString& text) {
@@ -182,6 +185,7 @@ void MainWindow::makePanels() {
     events_ = new EventsPanel(workspace_, this);
     verdict_ = new VerdictPanel(workspace_, this);
     bytes_ = new BytesPanel(workspace_, this);
+    search_ = new SearchPanel(workspace_, this);
     side_ = tabs(u"sidePanel"_s);
     // Scripts know the tabs by the order in which they were released.
     for (const auto& [page, number] :
@@ -191,9 +195,11 @@ void MainWindow::makePanels() {
     bottom_->addTab(events_, QString());
     bottom_->addTab(verdict_, QString());
     bottom_->addTab(bytes_, QString());
+    // Scripts know the tab of a comparison, which comes after it, as the fourth.
+    bottom_->tabBar()->setTabData(bottom_->addTab(search_, QString()), bottom_always);
     bottom_->hide();
     for (QWidget* page : std::initializer_list<QWidget*>{problems_, inspector_, follow_, events_,
-                                                         verdict_, bytes_}) {
+                                                         verdict_, bytes_, search_}) {
         page->setBackgroundRole(QPalette::Base);
         page->setAutoFillBackground(true);
     }
@@ -252,7 +258,7 @@ void MainWindow::restyle() {
     const auto& theme = workspace_.theme();
     qApp->setPalette(paletteOf(theme));
     qApp->setStyleSheet(styleSheetOf(theme));
-    for (Canvas* canvas : world_->canvases()) canvas->setRing(accentOf(theme));
+    world_->stage().setRing(accentOf(theme));
     commands_.refresh();
 }
 
@@ -263,13 +269,9 @@ void MainWindow::retranslate() {
     bottom_->setTabText(0, workspace_.say({"Events", "事件"}));
     bottom_->setTabText(1, workspace_.say({"Verdict", "结论"}));
     bottom_->setTabText(2, workspace_.say({"Bytes", "字节"}));
+    bottom_->setTabText(3, workspace_.say({"Search", "搜索"}));
     if (bottom_->count() > bottom_always)
         bottom_->setTabText(bottom_always, workspace_.say({"Differences", "差异"}));
-    world_->stage().setAccessibleName(workspace_.say({"Stage", "舞台"}));
-    world_->logs().setAccessibleName(workspace_.say({"Logs", "日志"}));
-    world_->spaceTime().setAccessibleName(workspace_.say({"Space-time diagram", "时空图"}));
-    world_->load().setAccessibleName(workspace_.say({"Throughput and lag", "到达与积压"}));
-    world_->disk().setAccessibleName(workspace_.say({"Disk", "磁盘"}));
     timeline_->canvas().setAccessibleName(workspace_.say({"Timeline", "时间线"}));
     if (comparison_->comparing())
         world_->setTitles(comparison_->firstTitle(), comparison_->secondTitle());
@@ -279,7 +281,7 @@ void MainWindow::retranslate() {
 }
 
 QString MainWindow::openTitle() const {
-    if (sandbox() != nullptr) return sandbox()->title();
+    if (sandbox() != nullptr) return {};
     if (const auto* player = lesson_->player())
         return toQt(player->lesson().title.in(workspace_.language()));
     return open() ? toQt(workspace_.recording().scenario().title.in(workspace_.language()))
@@ -297,7 +299,7 @@ void MainWindow::onOpened() {
     timeline_->setInLesson(lesson_->active());
     if (!lesson_->active()) {
         workspace_.setRevealsAll(true);
-        world_->setStaging({});
+        world_->restage({});
         side_->setCurrentWidget(problems_);
     }
     if (time_when_open_ || play_when_open_) problems_->stayHere();
@@ -306,7 +308,8 @@ void MainWindow::onOpened() {
     if (!lesson_->active()) followFile();
     if (const auto time = std::exchange(time_when_open_, std::nullopt))
         workspace_.playback()->seek(*time);
-    if (!lesson_->active()) editing_->begin(was_named ? watch_->path() : QString());
+    if (!lesson_->active())
+        editing_->begin(was_named ? watch_->path() : QString(), std::exchange(asked_text_, {}));
     if (std::exchange(play_when_open_, false)) workspace_.playback()->play();
 }
 
@@ -355,10 +358,7 @@ void MainWindow::onPresenter() {
     bottom_->hide();
     fitTimeline();
     fitTracks();
-    if (presenting)
-        showForNow(world_->shows());
-    else if (world_->shows() == WorldPanel::Shows::stage)
-        world_->setShows(shows_before_);
+    if (presenting && open()) focusPicture();
     if (presenting) {
         theme_before_ = workspace_.theme().name;
         workspace_.setTheme("projector", Workspace::Keeps::for_now);
@@ -367,15 +367,6 @@ void MainWindow::onPresenter() {
         theme_before_.clear();
     }
     commands_.refresh();
-}
-
-void MainWindow::showForNow(WorldPanel::Shows which) {
-    shows_before_ = which;
-    const bool one = workspace_.presenter() && which == WorldPanel::Shows::both;
-    const bool had_keys = qobject_cast<Canvas*>(QApplication::focusWidget()) != nullptr;
-    world_->setShows(one ? WorldPanel::Shows::stage : which);
-    // Else they would go to the next button when the picture that had them is hidden.
-    if (had_keys) focusPicture();
 }
 
 void MainWindow::escape() {
@@ -402,7 +393,7 @@ void MainWindow::escape() {
 
 void MainWindow::setBlank(bool blank) {
     blank_ = blank;
-    for (Canvas* canvas : world_->canvases()) canvas->setBlank(blank);
+    world_->stage().setBlank(blank);
     if (!blank) {
         delete std::exchange(black_, nullptr);
         return;
@@ -491,8 +482,7 @@ void MainWindow::onFocusChanged(const QWidget* before, const QWidget* now) {
 }
 
 void MainWindow::focusPicture() {
-    for (Canvas* canvas : world_->canvases())
-        if (canvas->isVisible()) return canvas->setFocus();
+    if (world_->stage().isVisible()) world_->stage().setFocus();
 }
 
 LessonAct MainWindow::meaningOf(const QKeyEvent& event) const {

@@ -1,12 +1,12 @@
 #pragma once
 // The window: puts the panels together and tells them apart; the workspace is what they share.
 //
-//   tabs · title · variant                  open in sandbox  menu
-//   stage                                       │ problems, inspector, follow
-//   logs                                        │
+//   tabs · title · variant                  search  edit  share  menu
+//   editor │ stage                              │ problems, inspector, follow
+//          │ tracks                             │
 //   lesson (caption, question), while there is one
 //   ◀ ▶ ── timeline ── pace
-//   events, verdict (closed at first)
+//   events, verdict, search (closed at first)
 //
 // In the presenter's layout only one picture, the lesson and the timeline are there; the rest comes
 // with a key.
@@ -33,6 +33,7 @@ class QVBoxLayout;
 
 namespace brokerscope::gui {
 
+class AuditPage;
 class EditPanel;
 class Editing;
 class EventsPanel;
@@ -46,6 +47,7 @@ class InspectorPanel;
 class LessonPanel;
 class ProblemsPanel;
 class TeacherWindow;
+class SearchPanel;
 class ServeBar;
 
 class SandboxPage;
@@ -61,6 +63,7 @@ struct When {
     bool line_before = false;
     /// It needs a trace. In the sandbox, it opens that of the run first.
     bool needs_trace = false;
+    const char* in_sandbox = nullptr;  ///< the control that it presses there
 };
 
 class MainWindow : public QMainWindow {
@@ -80,12 +83,13 @@ public:
     void flushEditor();
     Toast& toast() { return *toast_; }
     LessonPanel& lesson() { return *lesson_; }
+    Comparison& comparison() { return *comparison_; }
     Acting& acting() { return *acting_; }
     /// Shows a message for three seconds, outside the stage.
     void say(const QString& what, const QString& undo = {});
 
     enum class Side : std::uint8_t { problems, inspector, follow };
-    enum class Bottom : std::uint8_t { events, verdict, bytes, differences };
+    enum class Bottom : std::uint8_t { events, verdict, bytes, search, differences };
     void showSide(Side which, bool shown = true);
     void showBottom(Bottom which, bool shown = true);
     bool sideShown(Side which) const;
@@ -99,6 +103,9 @@ public:
     void showSandbox();
     /// False, and nothing changes, if `path` is not a saved sandbox.
     bool openSandbox(const QString& path);
+    /// Moves a sandbox that release 0.3.0 continued and kept into a file, and opens that.
+    void openKeptContinuation();
+    void showAudit(const QStringList& files = {});
     /// Null unless it is on the screen.
     SandboxPage* sandbox() const;
     /// The home screen: search, course and library.
@@ -134,6 +141,7 @@ private:
     void addRunCommands();
     void addPaceCommands();
     void addViewCommands();
+    void addPanelCommands();
     void addLookCommands();
     void addOwnCommands();
     void addLessonCommands();
@@ -145,6 +153,20 @@ private:
     /// The stage, and the tracks below it.
     QWidget* makeMiddle();
     void fitTracks();
+    void connectDocuments();
+    bool isDocument() const;
+    bool mayBecomeDocument() const;
+    /// Opens a document without a file, on its first problem unless it `keeps_time`.
+    void openText(const sim::Continuation& from, bool keeps_time, std::function<void()> then = {});
+    /// Turns the live sandbox or a lesson's run into a document first.
+    void asDocument(std::function<void()> then);
+    void prolong();
+    void findRecord();
+    void searchFaults();
+    QString linkFragment() const;
+    /// Before another page is shown.
+    void leaveRun();
+    void nestMenus();
     void connectEditing();
     void showEditor(bool shown);
     /// A scenario, a saved sandbox or a trace.
@@ -169,9 +191,6 @@ private:
     void onOpened();
     void onMoved();
     void onPresenter();
-    /// The presenter's layout has one picture: of stage and logs the stage, and the logs while a
-    /// lesson asks for an offset.
-    void showForNow(WorldPanel::Shows which);
     void escape();
     void onFocusChanged(const QWidget* before, const QWidget* now);
     /// The picture in front gets the keys.
@@ -220,6 +239,8 @@ private:
     EventsPanel* events_ = nullptr;
     VerdictPanel* verdict_ = nullptr;
     BytesPanel* bytes_ = nullptr;
+    SearchPanel* search_ = nullptr;
+    AuditPage* audit_ = nullptr;
     Acting* acting_ = nullptr;
     Comparison* comparison_ = nullptr;
     DifferencesPanel* differences_ = nullptr;
@@ -242,14 +263,15 @@ private:
     QString asked_name_;   // of what is being opened
     QString opened_name_;  // as it was asked for; else the id of what a lesson or trace has
     QString opened_variant_;
+    std::string asked_text_;  // of what is being opened, if it has no file
+    JobId opening_ = 0;
     FileWatch* watch_ = nullptr;
     QLabel* troubles_ = nullptr;
     std::vector<std::string> lesson_views_;        // that the lesson asked for last
     QString lesson_here_;                          // the open file, if it has a lesson
     std::optional<core::Instant> time_when_open_;  // after a file was saved: where it stood
     std::string theme_before_;                     // of the presenter's layout
-    WorldPanel::Shows shows_before_ = WorldPanel::Shows::stage;
-    std::unique_ptr<TeacherWindow> teacher_;  // the last: it tells commands when it goes
+    std::unique_ptr<TeacherWindow> teacher_;       // the last: it tells commands when it goes
 };
 
 }  // namespace brokerscope::gui

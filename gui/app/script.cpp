@@ -2,6 +2,7 @@
 
 #include "gui/app/main_window.h"
 #include "gui/app/options.h"
+#include "gui/app/retired_controls.h"
 #include "gui/app/ui_dump.h"
 #include "gui/engine/literal_text.h"
 #include "gui/engine/save_file.h"
@@ -217,6 +218,7 @@ QString Script::pointing(const QString& verb, const QString& rest) {
         command->trigger();
         return {};
     }
+    if (!target && clickRetired(window_, name)) return {};
     if (!target) return u"there is no %1 on the screen"_s.arg(rest);
     if (verb == u"double"_s)
         input_.doubleClick(*target->widget, target->at);
@@ -231,6 +233,7 @@ QString Script::pointing(const QString& verb, const QString& rest) {
 }
 
 QString Script::menu(const QString& target, const QString& act) {
+    if (compareWithPreset(window_, target, act)) return {};
     const std::optional<Target> at = find(target);
     if (!at) return u"there is no %1 on the screen"_s.arg(target);
     input_.click(*at->widget, at->at, Qt::RightButton);
@@ -257,12 +260,20 @@ QString Script::menu(const QString& target, const QString& act) {
 QString Script::choose(const QString& entry) {
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     if (menu == nullptr) return u"no menu is open"_s;
-    for (QAction* action : menu->actions()) {
+    QList<QAction*> actions = menu->actions();
+    for (const QAction* own : menu->actions())
+        if (own->menu() != nullptr) actions << own->menu()->actions();
+    for (QAction* action : actions) {
         if (action->objectName() != entry && action->text() != entry &&
             action->text() != literalMenuText(entry))
             continue;
         if (!action->isEnabled()) return u"%1 is disabled"_s.arg(entry);
-        input_.click(*menu, menu->actionGeometry(action).center());
+        if (menu->actions().contains(action)) {
+            input_.click(*menu, menu->actionGeometry(action).center());
+        } else {
+            while (QWidget* open = QApplication::activePopupWidget()) open->close();
+            action->trigger();
+        }
         return {};
     }
     return u"the menu has no item %1"_s.arg(entry);

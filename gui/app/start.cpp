@@ -59,6 +59,7 @@ void Start::begin() {
     Workspace& workspace = window_.workspace();
     connect(&workspace, &Workspace::failed, this, [this](const QString& why) { failure_ = why; });
     connect(&workspace, &Workspace::opened, this, &Start::standAt);
+    if (options_.bench > 0) benchFirstPicture(window_);
     if (!options_.course.isEmpty())
         window_.useLessonsOf(options_.course);
     else if (!options_.headless())
@@ -72,12 +73,17 @@ void Start::begin() {
     if (!options_.lesson.isEmpty())
         window_.openLesson(options_.lesson);
     else if (options_.what.isEmpty())
-        window_.showSandbox();
+        showFirstScreen();
     else if (isTraceFile(options_.what))
         openTrace(workspace, options_.what);
     else if (!options_.at.isEmpty() || !options_.variant.isEmpty() ||
              !window_.openSandbox(options_.what))
         window_.openScenario(options_.what, options_.variant);
+}
+
+void Start::showFirstScreen() {
+    window_.showSandbox();
+    if (!options_.headless()) window_.openKeptContinuation();
 }
 
 void Start::standAt() {

@@ -23,6 +23,7 @@ public:
 
 private:
     void look();
+    void showFirstScreen();
     void standAt();
 
     MainWindow& window_;

@@ -19,6 +19,15 @@ namespace brokerscope::gui {
 using namespace Qt::StringLiterals;
 using Keys = QList<QKeySequence>;
 
+namespace {
+
+When pressing(const char* control, When when) {
+    when.in_sandbox = control;
+    return when;
+}
+
+}  // namespace
+
 void MainWindow::add(CommandGroup group, const QString& id, sim::scene::Bilingual name, Keys keys,
                      std::function<void()> run, When when) {
     if (when.needs_trace) {
@@ -27,7 +36,15 @@ void MainWindow::add(CommandGroup group, const QString& id, sim::scene::Bilingua
             // A panel that was open in another run must not be toggled off.
             side_->hide();
             bottom_->hide();
-            sandbox()->openRun(in_run);
+            asDocument(in_run);
+        };
+        when.enabled = [this, in_run = std::move(when.enabled)] {
+            return sandbox() != nullptr || in_run();
+        };
+    }
+    if (when.in_sandbox != nullptr) {
+        run = [this, control = std::string("button:") + when.in_sandbox, in_run = std::move(run)] {
+            sandbox() != nullptr ? sandbox()->press(control) : in_run();
         };
         when.enabled = [this, in_run = std::move(when.enabled)] {
             return sandbox() != nullptr || in_run();
@@ -62,15 +79,16 @@ void MainWindow::addRunCommands() {
     const auto toggle = [this] {
         if (!lesson_->press(LessonKey::space)) workspace_.playback()->toggle();
     };
-    add(run, u"play"_s, {"Play or pause", "播放或暂停"}, {Qt::Key_Space}, toggle, any);
+    add(run, u"play"_s, {"Play or pause", "播放或暂停"}, {Qt::Key_Space}, toggle,
+        pressing("play", any));
     add(run, u"on"_s, {"Step forward", "前进一个事件"}, {Qt::Key_Right},
-        moving(&Playback::stepForward), before_end);
+        moving(&Playback::stepForward), pressing("forward", before_end));
     add(run, u"back"_s, {"Step back", "后退一个事件"}, {Qt::Key_Left}, moving(&Playback::stepBack),
-        behind_start);
+        pressing("back", behind_start));
     add(run, u"start"_s, {"Go to start", "回到开头"}, {Qt::Key_Home}, moving(&Playback::toStart),
-        behind_start);
+        pressing("start", behind_start));
     add(run, u"end"_s, {"Go to end", "到结尾"}, {Qt::Key_End}, moving(&Playback::toEnd),
-        before_end);
+        pressing("live", before_end));
     const auto go_to = [this] {
         auto* dialog = new GoToDialog(workspace_, this);
         connect(dialog, &GoToDialog::thingWanted, world_, &WorldPanel::goTo);
@@ -102,10 +120,13 @@ void MainWindow::addRunCommands() {
 void MainWindow::addPaceCommands() {
     const std::function<bool()> is_open = [this] { return open(); };
     const auto run = CommandGroup::run;
-    add(run, u"slower"_s, {"Slower", "放慢"}, {Qt::Key_BracketLeft},
-        [this] { workspace_.playback()->slower(); }, {.enabled = is_open, .line_before = true});
-    add(run, u"faster"_s, {"Faster", "加快"}, {Qt::Key_BracketRight},
-        [this] { workspace_.playback()->faster(); }, {.enabled = is_open});
+    add(
+        run, u"slower"_s, {"Slower", "放慢"}, {Qt::Key_BracketLeft},
+        [this] { workspace_.playback()->slower(); },
+        pressing("slower", {.enabled = is_open, .line_before = true}));
+    add(
+        run, u"faster"_s, {"Faster", "加快"}, {Qt::Key_BracketRight},
+        [this] { workspace_.playback()->faster(); }, pressing("faster", {.enabled = is_open}));
     add(run, u"pace"_s, {"Normal speed", "默认速度"}, {Qt::Key_Backslash},
         [this] { workspace_.playback()->defaultSpeed(); }, {.enabled = is_open});
     const auto express = [this] {
@@ -117,13 +138,13 @@ void MainWindow::addPaceCommands() {
     add(CommandGroup::act, u"undo"_s, {"Undo", "撤销上一个操作"}, {Qt::CTRL | Qt::Key_Z},
         [this] { sandbox() != nullptr ? sandbox()->press("button:undo") : workspace_.undo(); },
         {.enabled = [this] {
-            return sandbox() != nullptr ? sandbox()->shown().status().can_undo
+            return sandbox() != nullptr ? sandbox()->sandboxScreen().status().can_undo
                                         : workspace_.canUndo();
         }});
     add(CommandGroup::act, u"redo"_s, {"Redo", "重做"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
         [this] { sandbox() != nullptr ? sandbox()->press("button:redo") : workspace_.redo(); },
         {.enabled = [this] {
-            return sandbox() != nullptr ? sandbox()->shown().status().can_redo
+            return sandbox() != nullptr ? sandbox()->sandboxScreen().status().can_redo
                                         : workspace_.canRedo();
         }});
 }
@@ -136,15 +157,20 @@ void MainWindow::addViewCommands() {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
             [this, which] {
                 world_->setShows(which);
-                focusPicture();  // Qt hands the focus of a hidden view to the next button
+                focusPicture();
             },
             {.enabled = is_open,
              .checked = [this, which] { return world_->shows() == which; },
              .needs_trace = true});
     };
-    shows(u"viewBoth"_s, {"Stage and logs", "舞台和日志"}, Qt::Key_B, WorldPanel::Shows::both);
-    shows(u"viewStage"_s, {"Stage only", "只看舞台"}, Qt::Key_C, WorldPanel::Shows::stage);
-    shows(u"viewLogs"_s, {"Logs only", "只看日志"}, Qt::Key_L, WorldPanel::Shows::logs);
+    shows(u"viewStage"_s, {"Stage", "舞台"}, Qt::Key_C, WorldPanel::Shows::stage);
+    add(view, u"viewLogs"_s, {"Replicas and offsets", "副本和偏移量"},
+        {QKeySequence(Qt::Key_V, Qt::Key_L), QKeySequence(Qt::Key_V, Qt::Key_B)},
+        [this] {
+            workspace_.viewer().show_replicas(*workspace_.playback());
+            world_->refresh();
+        },
+        {.enabled = is_open, .needs_trace = true});
     shows(u"viewSpaceTime"_s, {"Space-time diagram", "时空图"}, Qt::Key_S,
           WorldPanel::Shows::space_time);
     shows(u"viewLoad"_s, {"Throughput and lag", "到达、处理与积压"}, Qt::Key_M,
@@ -155,6 +181,12 @@ void MainWindow::addViewCommands() {
     add(view, u"findOnDisk"_s, {"Find offset or timestamp on disk…", "在磁盘上查找偏移量或时间…"},
         {Qt::CTRL | Qt::Key_F}, [this] { world_->askWhatToFind(); },
         {.enabled = [this] { return open() && world_->shows() == WorldPanel::Shows::disk; }});
+    addPanelCommands();
+}
+
+void MainWindow::addPanelCommands() {
+    const std::function<bool()> is_open = [this] { return open(); };
+    const auto view = CommandGroup::view;
     const auto side = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key, Side which) {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
             [this, which] { showSide(which, !sideShown(which)); },
@@ -276,6 +308,26 @@ void MainWindow::addFileCommands() {
         [this] { (new CommandPalette(workspace_, commands_, this))->open(); });
     add(help, u"help"_s, {"Help", "帮助"}, {Qt::Key_Question, Qt::Key_F1},
         [this] { (new HelpPage(workspace_, commands_, this))->open(); });
+}
+
+/// Each menu then fits a low screen.
+void MainWindow::nestMenus() {
+    commands_.nest({"Pages", "页面"},
+                   {"doors", "sandbox", "door-course", "door-library", "door-audit"});
+    commands_.nest({"Export", "导出"}, {"export", "webPage", "film"});
+    commands_.nest({"Class", "课堂"}, {"ownLessons", "noOwnLessons", "studentId", "saveAnswers"});
+    commands_.nest({"Go to", "前往"},
+                   {"start", "end", "goto", "nextOf", "previousOf", "cause", "effect"});
+    commands_.nest({"Speed", "速度"}, {"slower", "faster", "pace", "express"});
+    commands_.nest({"Lesson", "课程"}, {"beginLesson", "stopHere", "goOn", "goBack", "hint",
+                                        "impossible", "leaveLesson"});
+    commands_.nest({"Picture", "画面"}, {"viewStage", "viewLogs", "viewSpaceTime", "viewLoad",
+                                         "viewOwnership", "viewDisk", "findOnDisk"});
+    commands_.nest({"Panels", "面板"}, {"viewProblems", "viewInspector", "viewFollow", "viewEvents",
+                                        "viewVerdict", "viewBytes", "viewTracks", "filter"});
+    commands_.nest({"Present", "演示"}, {"presenter", "present", "fullscreen", "blank", "notes"});
+    commands_.nest({"Appearance", "外观"},
+                   {"themeLight", "themeDark", "themeProjector", "language", "reducedMotion"});
 }
 
 /// Below all others of its menu.

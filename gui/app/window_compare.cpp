@@ -40,7 +40,10 @@ void MainWindow::connectComparison() {
             comparison_->second(), [this] { return comparison_->position(); },
             comparison_->firstTitle(), comparison_->secondTitle());
         const bool starts = comparing && bottom_->count() == bottom_always;
-        if (starts) bottom_->addTab(differences_, workspace_.say({"Differences", "差异"}));
+        if (starts)
+            bottom_->tabBar()->setTabData(
+                bottom_->addTab(differences_, workspace_.say({"Differences", "差异"})),
+                bottom_always - 1);
         if (!comparing && bottom_->count() > bottom_always) {
             bottom_->removeTab(bottom_always);
             fits_differences_ = false;

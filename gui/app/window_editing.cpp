@@ -7,6 +7,7 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
 #include "gui/panels/problems_panel.h"
+#include "gui/panels/top_bar.h"
 #include "gui/widgets/style.h"
 
 #include <QDropEvent>
@@ -29,10 +30,11 @@ QStringList recentFiles(const Settings& settings) {
     return settings.text(recent_key).split(u'\n', Qt::SkipEmptyParts);
 }
 
-/// Empty unless it is one file of this machine.
-QString droppedFile(const QDropEvent& event) {
-    const QList<QUrl> urls = event.mimeData()->urls();
-    return urls.size() == 1 ? urls.front().toLocalFile() : QString();
+QStringList droppedFiles(const QDropEvent& event) {
+    QStringList paths;
+    for (const QUrl& url : event.mimeData()->urls())
+        if (url.isLocalFile()) paths << url.toLocalFile();
+    return paths;
 }
 
 }  // namespace
@@ -40,11 +42,15 @@ QString droppedFile(const QDropEvent& event) {
 void MainWindow::connectEditing() {
     setAcceptDrops(true);
     const auto may_edit = [this] {
-        return open() && !lesson_->active() && editing_->document() != nullptr;
+        return open() && !lesson_->active() ? editing_->document() != nullptr : mayBecomeDocument();
     };
-    add(CommandGroup::file, u"edit"_s, {"Edit", "编辑"}, {Qt::Key_F2},
-        [this] { showEditor(editor_->isHidden()); },
-        {.enabled = may_edit, .checked = [this] { return !editor_->isHidden(); }});
+    const auto edit = [this] {
+        if (open() && !lesson_->active()) return showEditor(editor_->isHidden());
+        editor_->showSettings();
+        asDocument([this] { showEditor(true); });
+    };
+    add(CommandGroup::file, u"edit"_s, {"Edit", "编辑"}, {Qt::Key_F2}, edit,
+        {.enabled = may_edit, .checked = [this] { return open() && !editor_->isHidden(); }});
     add(CommandGroup::file, u"recent"_s, {"Open recent…", "打开最近的文件…"},
         {Qt::CTRL | Qt::SHIFT | Qt::Key_O}, [this] { listRecentFiles(); },
         {.enabled = [this] { return !recentFiles(workspace_.settings()).isEmpty(); }});
@@ -52,6 +58,7 @@ void MainWindow::connectEditing() {
         if (editing_->document() == nullptr && !editor_->isHidden()) showEditor(false);
         commands_.refresh();
     });
+    connect(editing_, &Editing::kept, this, &MainWindow::noteRecent);
     connect(editing_, &Editing::told, this, [this](const QString& what) { say(what); });
     connect(editing_, &Editing::failed, this, [this] { showEditor(true); });
     connect(problems_, &ProblemsPanel::fixWanted, editing_, &Editing::addFix);
@@ -108,11 +115,17 @@ void MainWindow::listRecentFiles() {
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
-    if (!droppedFile(*event).isEmpty()) event->acceptProposedAction();
+    if (!droppedFiles(*event).isEmpty()) event->acceptProposedAction();
 }
 
 void MainWindow::dropEvent(QDropEvent* event) {
-    if (const QString path = droppedFile(*event); !path.isEmpty()) openPath(path);
+    const QStringList paths = droppedFiles(*event);
+    if (paths.isEmpty()) return;
+    if (paths.size() > 1 || top_->page() == TopBar::Page::audit ||
+        paths.front().endsWith(u".properties"_s))
+        showAudit(paths);
+    else
+        openPath(paths.front());
 }
 
 }  // namespace brokerscope::gui

@@ -28,8 +28,9 @@ using namespace Qt::StringLiterals;
 
 void MainWindow::connectActing() {
     acting_ = new Acting(workspace_, *this);
-    for (Canvas* canvas : world_->canvases()) acting_->watch(*canvas);
-    world_->setActing(*acting_);
+    acting_->watch(world_->stage());
+    connect(world_, &WorldPanel::actWanted, acting_, &Acting::use);
+    connect(world_, &WorldPanel::menuWanted, acting_, &Acting::showMenu);
     addToolCommands();
     acting_->addCommands(commands_, [this] { return open(); });
     acting_->setRule([this](std::string_view act, std::string_view entity) {
@@ -37,11 +38,7 @@ void MainWindow::connectActing() {
     });
     acting_->setBranchName(
         [this] { return lesson_->active() ? lesson_->branchName() : std::string(); });
-    acting_->setComparing([this] { return open() && !lesson_->active(); });
     connect(acting_, &Acting::told, this, &MainWindow::say);
-    connect(acting_, &Acting::settingsWanted, this, [this](const auto& sets, const QString& title) {
-        comparison_->withSettings(sets, title);
-    });
 }
 
 /// In a lesson, digits are answers, except in a challenge.
@@ -141,6 +138,12 @@ void MainWindow::addLessonCommands() {
                        .in_menu = false});
 }
 
+void MainWindow::leaveRun() {
+    if (lesson_->active()) lesson_->close();
+    if (open()) workspace_.playback()->pause();
+    workspace_.setPresenter(false);
+}
+
 void MainWindow::showStartPage() {
     // A file can be looked at without a library; both doors lead into it.
     if (const std::string why = sim::why_no_library(); !why.empty()) {
@@ -156,9 +159,7 @@ void MainWindow::showStartPage() {
         connect(start_page_, &StartPage::turned, this, &MainWindow::showPage);
         pages_->addWidget(start_page_);
     }
-    if (lesson_->active()) lesson_->close();
-    if (open()) workspace_.playback()->pause();
-    workspace_.setPresenter(false);
+    leaveRun();
     start_page_->refresh();
     pages_->setCurrentWidget(start_page_);
     start_page_->showStartPage();  // the big button has the focus
@@ -174,7 +175,7 @@ std::function<std::string()> MainWindow::page() const {
             return sim::lesson::html_of(*prepared, words, language, *theme);
         };
     if (sandbox() != nullptr)
-        return [text = sandbox()->shown().scenario_text(), language, theme] {
+        return [text = sandbox()->sandboxScreen().scenario_text(), language, theme] {
             const auto run = sim::Recording::make(scenario::load(text, "the sandbox").value());
             return sim::lesson::html_of(*run, language, *theme);
         };
@@ -213,7 +214,7 @@ void MainWindow::onLessonOpened() {
     showPage();
     if (player != nullptr) {
         lesson_views_ = player->lesson().views_at(player->pictured_step());
-        showForNow(sim::view_of(lesson_views_));
+        world_->setShows(sim::view_of(lesson_views_));
     }
     focusPicture();  // the one that had the keys may be hidden now
     followFile();
@@ -228,19 +229,21 @@ void MainWindow::onLessonStep() {
     // What a person chose meanwhile stays until the lesson itself wants another view.
     if (const auto* player = lesson_->player()) {
         const std::vector<std::string>& views = player->lesson().views_at(player->pictured_step());
-        if (views != lesson_views_) showForNow(sim::view_of(views));
+        if (views != lesson_views_) world_->setShows(sim::view_of(views));
         lesson_views_ = views;
         // How it is found would answer the question.
-        world_->findFocusOnDisk(player->phase() == sim::lesson::Phase::told ||
-                                player->phase() == sim::lesson::Phase::finished);
+        const bool finds = player->phase() == sim::lesson::Phase::told ||
+                           player->phase() == sim::lesson::Phase::finished;
+        if (workspace_.isOpen())
+            workspace_.viewer().find_focus_on_disk(*workspace_.playback(),
+                                                   finds ? workspace_.focus() : EntityIds{});
+        world_->refresh();
     }
     const std::vector<std::string> answers =
         lesson_->asksToPoint() ? std::vector<std::string>{"node:", "replica:", "record:"}
                                : std::vector<std::string>{};
-    for (Canvas* canvas : world_->canvases()) {
-        canvas->setWalks(answers);
-        canvas->walkTo({});
-    }
+    world_->stage().setWalks(answers);
+    world_->stage().walkTo({});
     const QWidget* focus = QApplication::focusWidget();
     if (focus != nullptr && takesText(*focus)) return;  // somebody writes a filter meanwhile
     if (QWidget* box = lesson_->numberBox())

@@ -27,7 +27,7 @@ QWidget* MainWindow::makeMiddle() {
     rows->addWidget(world_, 1);
     rows->addWidget(tracks_);
     connect(world_, &WorldPanel::restaged, this,
-            [this] { tracks_->setPartition(world_->staging().zoom); });
+            [this] { tracks_->setPartition(workspace_.viewer().staging().zoom); });
     return middle;
 }
 
@@ -59,18 +59,13 @@ void MainWindow::connectProblems() {
         QString title = workspace_.say({"Problems", "问题"});
         if (found != nullptr && !found->list().empty()) title += u" %1"_s.arg(found->list().size());
         side_->setTabText(side_->indexOf(problems_), title);
-        world_->setCountsAreButtons(found != nullptr);
         editor_->showResult(found == nullptr ? QString()
                             : found->list().empty()
                                 ? workspace_.say({"No problems in this run", "这次运行没有问题"})
                                 : toQt(title_of(found->list().front())));
         fitTracks();
     });
-    connect(problems_, &ProblemsPanel::stagingWanted, this,
-            [this](const sim::stage::Options& options) {
-                world_->setStaging({});  // or the user's own zoom would stay
-                world_->setStaging(options);
-            });
+    connect(problems_, &ProblemsPanel::stagingWanted, world_, &WorldPanel::restage);
     connect(problems_, &ProblemsPanel::comparisonWanted, comparison_, &Comparison::withRun);
     connect(problems_, &ProblemsPanel::explanationWanted, this, [this](const QString& check) {
         showBottom(Bottom::verdict);

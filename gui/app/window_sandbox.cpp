@@ -1,6 +1,8 @@
 // The window and its sandbox: the first screen, and the ways from it and back to it.
 
 #include "gui/app/main_window.h"
+#include "gui/audit/audit_page.h"
+#include "gui/editor/editing.h"
 #include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
 #include "gui/home/start_page.h"
@@ -26,25 +28,47 @@ void MainWindow::makeSandbox() {
         showPage();
     });
     connect(sandbox_, &SandboxPage::changed, this, &MainWindow::showPage);
-    connect(sandbox_, &SandboxPage::continued, this, &MainWindow::showSandbox);
     connect(sandbox_, &SandboxPage::searchWanted, top_, &TopBar::focusSearch);
-    connect(sandbox_, &SandboxPage::explained, this, [this](const QString& check) {
-        showSide(check.isEmpty() ? Side::follow : Side::problems);
-        if (!check.isEmpty()) problems_->chooseCheck(fromQt(check));
+    connect(sandbox_, &SandboxPage::problemsWanted, this, [this](const sim::sandbox::Focus& focus) {
+        asDocument([this, focus] {
+            workspace_.playback()->seek(focus.time);
+            workspace_.follow(focus.record);
+            showSide(focus.check.empty() ? Side::follow : Side::problems);
+            if (focus.check.empty()) return;
+            problems_->goToFirst();
+            problems_->chooseCheck(focus.check);
+        });
     });
+    connect(sandbox_, &SandboxPage::faultsWanted, this,
+            [this](const QString& entity, QPoint global) {
+                asDocument([=, this] { acting_->showMenu(entity, global); });
+            });
+}
+
+QString MainWindow::linkFragment() const {
+    if (sandbox() != nullptr) return sandbox()->linkFragment();
+    if (const auto* player = lesson_->player())
+        return u"#lesson=%1&step=%2"_s.arg(toQt(player->lesson().id))
+            .arg(player->pictured_step() + 1);
+    const sim::RunDocument* document = editing_->document();
+    return u"#at=%1&text=%2"_s.arg(workspace_.playback()->time().ns)
+        .arg(packed(portable_text(document, workspace_.recording())));
 }
 
 void MainWindow::addPageCommands() {
     using Page = TopBar::Page;
     const auto file = CommandGroup::file;
     const auto tab_of = [this](Page list, Page one) {
-        return When{
-            .checked = [this, list, one] { return top_->page() == list || top_->page() == one; }};
+        return When{.checked = [this, list, one] {
+            const bool is_sandbox =
+                top_->page() == Page::run && open() && isSandbox(workspace_.recording());
+            return is_sandbox ? list == Page::sandbox : top_->page() == list || top_->page() == one;
+        }};
     };
     add(file, u"doors"_s, {"Home", "首页"}, {Qt::ALT | Qt::Key_Home}, [this] { showStartPage(); });
     add(
         file, u"sandbox"_s, {"Sandbox", "沙盒"}, {Qt::CTRL | Qt::Key_Home},
-        [this] { showSandbox(); }, tab_of(Page::sandbox, Page::continued));
+        [this] { showSandbox(); }, tab_of(Page::sandbox, Page::sandbox));
     add(
         file, u"door-course"_s, {"Course", "课程"}, {}, [this] { showCourse(); },
         tab_of(Page::course, Page::lesson));
@@ -55,6 +79,9 @@ void MainWindow::addPageCommands() {
     };
     add(file, u"door-library"_s, {"Library", "场景库"}, {}, library,
         tab_of(Page::library, Page::run));
+    add(
+        file, u"door-audit"_s, {"Audit", "审计"}, {}, [this] { showAudit(); },
+        tab_of(Page::audit, Page::audit));
     const auto learn = [this] {
         showStartPage();
         if (start_page_ != nullptr && start_page_->nextLesson() != nullptr)
@@ -63,32 +90,10 @@ void MainWindow::addPageCommands() {
     add(CommandGroup::help, u"next-lesson"_s,
         {"New to Kafka? Start here", "初学 Kafka？从这里开始"}, {}, learn);
 
-    const auto carry_over = [this] {
-        if (sandbox_ == nullptr) makeSandbox();
-        workspace_.playback()->pause();
-        sandbox_->continueFrom(sim::sandbox::continuation_of(
-            workspace_.recording(), workspace_.playback()->position(), world_->staging()));
-        top_->showPage(top_->page(), workspace_.say({"Preparing the sandbox…", "正在准备沙盒……"}));
-    };
-    add(file, u"continue"_s, {"Open in sandbox", "在沙盒中打开"}, {Qt::CTRL | Qt::Key_Return},
-        carry_over,
-        {.enabled =
-             [this] {  // It would show a hidden fault, and nothing done there is graded.
-                 const bool is_lab =
-                     lesson_->player() != nullptr && lesson_->player()->lesson().lab;
-                 return open() && !workspace_.recording().was_served() && !is_lab;
-             },
-         .line_before = true});
     add(file, u"share"_s, {"Share link…", "分享链接…"}, {},
-        [this] {
-            const auto* player = lesson_->player();
-            const QString fragment = sandbox() != nullptr
-                                         ? sandbox()->linkFragment()
-                                         : u"#lesson=%1&step=%2"_s.arg(toQt(player->lesson().id))
-                                               .arg(player->pictured_step() + 1);
-            shareDialog(workspace_, fragment, this)->open();
-        },
-        {.enabled = [this] { return sandbox() != nullptr || lesson_->player() != nullptr; }});
+        [this] { shareDialog(workspace_, linkFragment(), this)->open(); },
+        {.enabled = [this] { return mayBecomeDocument() || lesson_->player() != nullptr; },
+         .line_before = true});
     const auto save = [this] {
         sandbox() != nullptr ? sandbox()->press("button:save") : acting_->askWhereToSave();
     };
@@ -100,7 +105,8 @@ void MainWindow::showPage() {
     using Page = TopBar::Page;
     const QString title = openTitle();
     Page page = lesson_->active() ? Page::lesson : Page::run;
-    if (sandbox() != nullptr) page = title.isEmpty() ? Page::sandbox : Page::continued;
+    if (sandbox() != nullptr) page = Page::sandbox;
+    if (audit_ != nullptr && pages_->currentWidget() == audit_) page = Page::audit;
     if (start_page_ != nullptr && pages_->currentWidget() == start_page_)
         page = start_page_->page() == StartPage::Page::course    ? Page::course
                : start_page_->page() == StartPage::Page::library ? Page::library
@@ -127,10 +133,15 @@ void MainWindow::showSandbox() {
 }
 
 bool MainWindow::openSandbox(const QString& path) {
-    const std::string saved = savedSandboxAt(path);
-    if (saved.empty()) return false;
-    showSandbox();
-    sandbox_->open(saved);
+    const std::string text = scenarioFileAt(path);
+    if (auto saved = sim::sandbox::parse_saved(text)) {
+        showSandbox();
+        sandbox_->open(*std::move(saved));
+    } else if (const auto continued = sim::parse_continuation(text)) {
+        openText(*continued, true);
+    } else {
+        return false;
+    }
     return true;
 }
 

@@ -1,12 +1,16 @@
 #include "gui/editor/edit_panel.h"
 
 #include "gui/editor/scenario_editor.h"
+#include "gui/editor/settings_panel.h"
 #include "gui/widgets/card_button.h"
+#include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 
 #include <QFileInfo>
 #include <QLabel>
 #include <QListWidget>
+#include <QTabBar>
+#include <QTabWidget>
 #include <QVBoxLayout>
 
 namespace brokerscope::gui {
@@ -17,7 +21,8 @@ EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
     : QWidget(parent),
       workspace_(workspace),
       editing_(editing),
-      file_(wrapped({}, u"quiet"_s, this)),
+      tabs_(new QTabWidget(this)),
+      file_(plainLabel(this)),
       editor_(new ScenarioEditor(workspace, this)),
       errors_(new QListWidget(this)),
       result_(wrapped({}, u"title"_s, this)),
@@ -25,15 +30,27 @@ EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
     setObjectName(u"editPanel"_s);
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    setFocusProxy(editor_);
+    tabs_->setObjectName(u"editTabs"_s);
+    tabs_->setStyleSheet(u"QTabWidget::pane { border: 0; }"_s);
+    tabs_->tabBar()->setDrawBase(false);
+    tabs_->addTab(new SettingsPanel(workspace, editing, this), QString());
+    tabs_->addTab(editor_, QString());
+    file_->setObjectName(u"quiet"_s);
+    file_->setContentsMargins(0, 0, grid, grid);
+    file_->setMaximumWidth(32 * grid);
+    tabs_->setCornerWidget(file_);
+    connect(tabs_, &QTabWidget::currentChanged, this, [this] {
+        flush();
+        setFocusProxy(tabs_->currentWidget());
+        refresh();
+    });
     errors_->setObjectName(u"errors"_s);
     errors_->setWordWrap(true);
     errors_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     errors_->setMaximumHeight(14 * grid);
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(grid, grid, 0, grid);
-    rows->addWidget(file_);
-    rows->addWidget(editor_, 1);
+    rows->setContentsMargins(grid, 0, 0, grid);
+    rows->addWidget(tabs_, 1);
     rows->addWidget(errors_);
     rows->addWidget(result_);
     rows->addWidget(note_);
@@ -52,7 +69,7 @@ EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
     connect(&editing_, &Editing::changed, this, &EditPanel::refresh);
     connect(&editing_, &Editing::textWanted, this, &EditPanel::flush);
     connect(&workspace_, &Workspace::languageChanged, this, &EditPanel::refresh);
-    refresh();
+    tabs_->setCurrentWidget(editor_);
 }
 
 void EditPanel::flush() {
@@ -60,6 +77,8 @@ void EditPanel::flush() {
     pause_.stop();
     editing_.setText(editor_->text());
 }
+
+void EditPanel::showSettings() { tabs_->setCurrentIndex(0); }
 
 void EditPanel::showResult(const QString& result) { result_->setText(result); }
 
@@ -78,6 +97,8 @@ void EditPanel::refresh() {
                                                 : QFileInfo(toQt(document->path)).fileName();
     file_->setText(editing_.isUnsaved() ? workspace_.say({"%1, not saved", "%1，未保存"}).arg(name)
                                         : name);
+    tabs_->setTabText(0, workspace_.say({"Settings", "配置"}));
+    tabs_->setTabText(1, workspace_.say({"Text", "文本"}));
     editor_->setAccessibleName(workspace_.say({"Scenario text", "场景文本"}));
     errors_->setAccessibleName(workspace_.say({"Errors", "错误"}));
     editor_->showErrors(editing_.errors());
@@ -89,6 +110,8 @@ void EditPanel::refresh() {
                                    .arg(QString::number(error.line), toQt(error.message)));
     errors_->setVisible(errors_->count() > 0);
     result_->setVisible(errors_->count() == 0 && !editing_.isRunning());
+    note_->setVisible(editing_.isRunning() || errors_->count() > 0 ||
+                      tabs_->currentWidget() == editor_);
     if (editing_.isRunning())
         return note_->setText(workspace_.say({"Running the new text… Another change stops that.",
                                               "正在运行新文本……再次修改会停止这次运行。"}));

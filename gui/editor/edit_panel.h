@@ -1,5 +1,5 @@
 #pragma once
-// The text of the open run, next to its stage. A pause in typing reruns it.
+// The settings and the text of the open run, next to its stage. A pause in typing reruns it.
 
 #include "gui/editor/editing.h"
 
@@ -8,6 +8,7 @@
 
 class QLabel;
 class QListWidget;
+class QTabWidget;
 
 namespace brokerscope::gui {
 
@@ -22,12 +23,14 @@ public:
     void flush();
     /// The run's first problem, since a narrow window has no room for the Problems panel too.
     void showResult(const QString& result);
+    void showSettings();
 
 private:
     void refresh();
 
     Workspace& workspace_;
     Editing& editing_;
+    QTabWidget* tabs_;
     QLabel* file_;
     ScenarioEditor* editor_;
     QListWidget* errors_;

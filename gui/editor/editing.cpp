@@ -12,6 +12,8 @@
 #include <QJsonObject>
 #include <QScopedValueRollback>
 
+#include <QDateTime>
+#include <QDir>
 #include <utility>
 
 namespace brokerscope::gui {
@@ -44,6 +46,14 @@ bool isInLibrary(const QString& path) {
 
 }  // namespace
 
+QString keepUnsaved(const QString& name, const std::string& text) {
+    const QDir folder(settingsFolder() + u"/unsaved"_s);
+    const QString path = folder.filePath(
+        u"%1-%2.yaml"_s.arg(name, QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss"_s)));
+    return folder.mkpath(u"."_s) && saveFile(path, text, FileKind::scenario, "en") ? path
+                                                                                   : QString();
+}
+
 Editing::Editing(Workspace& workspace, QObject* parent) : QObject(parent), workspace_(workspace) {
     connect(&workspace_, &Workspace::branchesChanged, this, &Editing::followBranch);
     connect(&workspace_, &Workspace::closing, this, &Editing::end);
@@ -74,8 +84,15 @@ sim::RunDocument Editing::whole() const {
     return all;
 }
 
-void Editing::begin(const QString& path) {
+sim::RunDocument Editing::draft() const {
+    sim::RunDocument all = whole();
+    all.text = text_;
+    return all;
+}
+
+void Editing::begin(const QString& path, const std::string& own_text) {
     const sim::Recording& run = workspace_.recording();
+    path_.clear();
     if (run.file() != nullptr || run.was_served()) return;
     const QString text = textIn(path);
     path_ = text.isEmpty() ? QString() : path;
@@ -83,7 +100,7 @@ void Editing::begin(const QString& path) {
     on_disk_ = withUnixLines(text);
     saved_ = workspace_.sharedRecording();
     workspace_.setDocument(path_.isEmpty()
-                               ? sim::RunDocument{.text = run.save()}
+                               ? sim::RunDocument{.text = own_text.empty() ? run.save() : own_text}
                                : sim::RunDocument{fromQt(path_), on_disk_, run.scenario().variant});
     followBranch();
     if (keeps_ && !path_.isEmpty()) restore();
@@ -92,7 +109,14 @@ void Editing::begin(const QString& path) {
 void Editing::end() {
     Q_EMIT textWanted();
     workspace_.engine().cancel(std::exchange(job_, 0));
-    if (!keeps_ || path_.isEmpty() || document() == nullptr) return;
+    if (!keeps_ || document() == nullptr) return;
+    if (path_.isEmpty()) {
+        if (!isUnsaved()) return;
+        const sim::Recording& run = workspace_.recording();
+        saved_ = workspace_.sharedRecording();
+        Q_EMIT kept(keepUnsaved(toQt(run.scenario().id), portable_text(document(), run)));
+        return;
+    }
     const QString key = keptKey(path_, workspace_.branches().front().recording->scenario().variant);
     if (!isUnsaved()) {
         if (!workspace_.settings().text(key).isEmpty()) workspace_.settings().set(key, QString());
@@ -123,7 +147,7 @@ void Editing::restore() {
         wanted.actions.push_back(fromQt(action.toString()));
     waiting_actions_ = wanted.actions;
     workspace_.playback()->seek(core::Instant{kept[u"at"_s].toString().toLongLong()});
-    rerun(wanted, fromQt(workspace_.say({"unsaved", "未保存"})));
+    change(wanted, fromQt(workspace_.say({"unsaved", "未保存"})));
     if (!errors_.empty()) Q_EMIT failed();
     Q_EMIT told(
         workspace_.say({"Your unsaved changes are back. Ctrl+Z shows the file without them.",
@@ -147,7 +171,7 @@ void Editing::setText(const QString& text) {
     if (document() == nullptr || fromQt(text) == text_) return;
     sim::RunDocument wanted = whole();
     wanted.text = fromQt(text);
-    rerun(wanted, fromQt(workspace_.say({"edited", "已编辑"})));
+    change(wanted, fromQt(workspace_.say({"edited", "已编辑"})));
 }
 
 bool Editing::takeFile() {
@@ -160,12 +184,13 @@ bool Editing::takeFile() {
     wanted.path = fromQt(path_);
     wanted.text = text;
     wanted.variant = workspace_.branches().front().document->variant;
-    rerun(wanted, fromQt(QFileInfo(path_).fileName()));
+    change(wanted, fromQt(QFileInfo(path_).fileName()));
     if (!errors_.empty()) Q_EMIT failed();
     return true;
 }
 
-void Editing::rerun(const sim::RunDocument& wanted, const std::string& name) {
+void Editing::change(const sim::RunDocument& wanted, const std::string& name,
+                     std::function<void()> then) {
     workspace_.engine().cancel(std::exchange(job_, 0));
     text_ = wanted.text;
     const auto loaded = load(wanted, workspace_.language());
@@ -175,7 +200,7 @@ void Editing::rerun(const sim::RunDocument& wanted, const std::string& name) {
             [scenario = *loaded](const JobControl& control) {
                 return sim::Recording::make(scenario, {}, control.asker());
             },
-            [this, wanted, name](const RecordingPtr& made) {
+            [this, wanted, name, next = std::move(then)](const RecordingPtr& made) {
                 job_ = 0;
                 if (made->complaint().empty()) {
                     const QScopedValueRollback adding(is_adding_, true);
@@ -187,6 +212,7 @@ void Editing::rerun(const sim::RunDocument& wanted, const std::string& name) {
                     errors_.push_back({.message = made->complaint()});
                 }
                 Q_EMIT changed();
+                if (next && errors_.empty()) next();
             });
     Q_EMIT changed();
 }

@@ -9,14 +9,17 @@
 
 namespace brokerscope::gui {
 
+/// Writes a document without a file into the settings folder. Returns its path, or nothing.
+QString keepUnsaved(const QString& name, const std::string& text);
+
 class Editing : public QObject {
     Q_OBJECT
 public:
     explicit Editing(Workspace& workspace, QObject* parent = nullptr);
 
-    /// Call when a run has been opened. `path` is its file, or empty. What the user had left
-    /// unsaved in that file comes back.
-    void begin(const QString& path);
+    /// Call when a run has been opened. `path` is its file; without one, `own_text` may be its
+    /// text. What the user had left unsaved in that file comes back.
+    void begin(const QString& path, const std::string& own_text = {});
     /// Stores what is unsaved for the next `begin`. Call before the run is closed.
     void end();
     /// Scripts must not depend on an earlier run of the program.
@@ -35,6 +38,11 @@ public:
 
     /// Reruns, and stays at the same time.
     void setText(const QString& text);
+    /// With the editor's text, and the actions of the current branch. Pre: there is a document.
+    sim::RunDocument draft() const;
+    /// Runs it as a branch called `name`, stays at the same time, and calls `then`.
+    void change(const sim::RunDocument& wanted, const std::string& name,
+                std::function<void()> then = {});
     /// False: the document has nothing of the user's, and can simply be opened again.
     bool takeFile();
     /// Adds the branch of a run with a fix, which is then in the text too.
@@ -48,13 +56,14 @@ Q_SIGNALS:
     void told(const QString& what);
     /// A text that did not come from the editor has errors.
     void failed();
+    /// A changed document without a file has been written there.
+    void kept(const QString& path);
     /// An editor must call `setText` now, if it has a newer one.
     void textWanted();
 
 private:
     std::shared_ptr<const sim::RunDocument> shared() const;
     sim::RunDocument whole() const;
-    void rerun(const sim::RunDocument& wanted, const std::string& name);
     void restore();
     void followBranch();
 

@@ -1,5 +1,6 @@
 #include "gui/editor/scenario_editor.h"
 
+#include "gui/engine/literal_text.h"
 #include "gui/widgets/style.h"
 #include "sim/teach/document/completion.h"
 
@@ -145,17 +146,19 @@ void ScenarioEditor::keyPressEvent(QKeyEvent* event) {
 
 void ScenarioEditor::offerCompletions(bool is_asked) {
     const std::string before = fromQt(text().left(textCursor().position()));
-    const sim::Completions found = sim::completions_after(before);
+    const sim::Completions found = sim::completions_after(before, workspace_.language());
     if (found.choices.empty() || (found.typed == 0 && !is_asked))
         return completer_->popup()->hide();
     typed_ = static_cast<int>(toQt(before.substr(before.size() - found.typed)).size());
     choices_->clear();
     for (const sim::Completions::Choice& choice : found.choices) {
         QStringList notes{toQt(choice.help)};
+        if (notes.front().endsWith(u'.')) notes.front().chop(1);
         if (!choice.fallback.empty())
             notes << workspace_.say({"default %1", "默认 %1"}).arg(toQt(choice.fallback));
         auto* item = new QStandardItem(toQt(choice.text) + u' ' + notes.join(u", "_s));
         item->setData(toQt(choice.text));
+        item->setToolTip(literalToolTip(item->text()));
         choices_->appendRow(item);
     }
     QRect place = cursorRect();

@@ -5,8 +5,6 @@
 #include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/record_at.h"
 
-#include <fmt/format.h>
-
 #include <QLocale>
 
 #include <algorithm>
@@ -56,12 +54,8 @@ void Workspace::open(RecordingPtr recording, const std::string& name) {
 
 void Workspace::start(RecordingPtr recording, const std::string& name) {
     if (isOpen()) Q_EMIT closing();
-    branches_.clear();
-    undone_.clear();
-    acts_ = 0;
-    current_ = 0;
-    const scenario::Scenario& story = recording->scenario();
-    branches_.push_back({name.empty() ? story.id : name, recording, -1, {}, {}});
+    branches_ = sim::Branches(recording, name.empty() ? recording->scenario().id : name);
+    viewer_.reset();
     selected_.clear();
     hovered_.clear();
     followed_.clear();
@@ -78,10 +72,9 @@ void Workspace::start(RecordingPtr recording, const std::string& name) {
 }
 
 void Workspace::extend(RecordingPtr longer) {
-    ASSERT(branches_.size() == 1);
-    branches_.front().recording = longer;
+    branches_.extend(longer);
     use(std::move(longer), playback_->time());
-    Q_EMIT branchChanged(current_);
+    Q_EMIT branchChanged(currentBranch());
     Q_EMIT moved();
     Q_EMIT pictureChanged();
 }
@@ -92,9 +85,8 @@ void Workspace::close() {
     Q_EMIT closing();
     playback_->pause();
     playback_.release()->deleteLater();
-    branches_.clear();
-    undone_.clear();
-    current_ = -1;
+    branches_ = {};
+    viewer_.reset();
     selected_.clear();
     hovered_.clear();
     followed_.clear();
@@ -152,7 +144,7 @@ void Workspace::act(scenario::Action action, scenario::End end, const std::strin
                     if (sharedRecording() != base) return;
                     const QString notice = toQt((*made)->notice());
                     addBranch(std::move(*made), name, word);
-                    Q_EMIT acted(current_);
+                    Q_EMIT acted(currentBranch());
                     if (!notice.isEmpty()) Q_EMIT failed(notice);
                 });
 }
@@ -168,75 +160,34 @@ void Workspace::addBranch(RecordingPtr recording, const std::string& name, const
         const auto* at = std::get_if<scenario::AtInstant>(&acts->back().trigger);
         if (at != nullptr && at->at >= from && at->at <= from + core::nanoseconds(1)) to = at->at;
     }
-    enter({name.empty() ? fmt::format("what-if {}", ++acts_) : name, std::move(recording), current_,
-           from, act, branches_[static_cast<std::size_t>(current_)].document},
-          to);
+    branches_.add(std::move(recording), from, name, act);
+    enterBranch(to);
 }
 
 void Workspace::addRewrite(RecordingPtr recording, sim::RunDocument document,
                            const std::string& name) {
-    int parent = current_;
-    if (const Branch& last = branches_.back(); current_ + 1 == std::ssize(branches_) &&
-                                               last.parent >= 0 && last.name == name &&
-                                               last.act.empty()) {
-        parent = last.parent;
-        branches_.pop_back();
-    }
-    enter({name,
-           std::move(recording),
-           parent,
-           playback_->start(),
-           {},
-           std::make_shared<const sim::RunDocument>(std::move(document))},
-          playback_->time());
+    branches_.add_rewrite(std::move(recording), std::move(document), name);
+    enterBranch(playback_->time());
 }
 
-void Workspace::setDocument(sim::RunDocument document) {
-    branches_.at(static_cast<std::size_t>(current_)).document =
-        std::make_shared<const sim::RunDocument>(std::move(document));
-}
-
-void Workspace::enter(Branch branch, core::Instant time) {
-    current_ = static_cast<int>(branches_.size());
-    undone_.clear();
-    use(branches_.emplace_back(std::move(branch)).recording, time);
+void Workspace::enterBranch(core::Instant time) {
+    use(branches_.current().recording, time);
     Q_EMIT branchesChanged();
-    Q_EMIT branchChanged(current_);
+    Q_EMIT branchChanged(currentBranch());
     Q_EMIT moved();
     Q_EMIT pictureChanged();
 }
 
 void Workspace::goToBranch(int index) {
-    if (index < 0 || index >= static_cast<int>(branches_.size()) || index == current_) return;
-    const core::Instant time = playback_->time();
-    current_ = index;
-    use(branches_[static_cast<std::size_t>(index)].recording, time);
-    Q_EMIT branchesChanged();
-    Q_EMIT branchChanged(current_);
-    Q_EMIT moved();
-    Q_EMIT pictureChanged();
-}
-
-bool Workspace::canUndo() const {
-    return current_ >= 0 && branches_[static_cast<std::size_t>(current_)].parent >= 0;
-}
-
-bool Workspace::canRedo() const {
-    return !undone_.empty() &&
-           branches_[static_cast<std::size_t>(undone_.back())].parent == current_;
+    if (branches_.go_to(index)) enterBranch(playback_->time());
 }
 
 void Workspace::undo() {
-    if (!canUndo()) return;
-    undone_.push_back(current_);
-    goToBranch(branches_[static_cast<std::size_t>(current_)].parent);
+    if (branches_.undo()) enterBranch(playback_->time());
 }
 
 void Workspace::redo() {
-    if (!canRedo()) return;
-    const int child = undone_.back();
-    undone_.pop_back();
-    goToBranch(child);
+    if (branches_.redo()) enterBranch(playback_->time());
 }
 
 void Workspace::select(const std::string& entity) {

@@ -1,16 +1,13 @@
 #pragma once
 // The hub of the window: what is open, where the cursor stands, what is selected, how it looks.
 // Panels observe it and ask it; they do not know each other.
-//
-// What was opened is the first branch, called by the scenario's id; an act of a person at the
-// cursor makes another ("what-if 1"; in a lesson "yours"), and nothing is discarded: undo goes to
-// the parent, redo to the child that was left last.
 
 #include "gui/engine/engine.h"
 #include "gui/engine/playback.h"
 #include "gui/engine/settings.h"
 #include "sim/judge/trace/trace_index.h"
-#include "sim/teach/document/run_document.h"
+#include "sim/teach/document/branches.h"
+#include "sim/teach/viewer/viewer.h"
 #include "sim/tell/scene/moment.h"
 
 #include <QObject>
@@ -25,18 +22,11 @@
 
 namespace brokerscope::gui {
 
-/// One run among those that came of what was opened.
-struct Branch {
-    std::string name;
-    RecordingPtr recording;
-    int parent = -1;     ///< index; -1: the first
-    core::Instant from;  ///< where it leaves its parent
-    std::string act;     ///< the action's word in a scenario file: `lose`; empty for the first
-    /// Its text, which the branches of actions share. Null: it cannot be edited.
-    std::shared_ptr<const sim::RunDocument> document = {};
-};
-
+using sim::Branch;
 using EntityIds = std::set<std::string, std::less<>>;
+
+/// Whether it is the run of the live sandbox, as a document.
+inline bool isSandbox(const sim::Recording& run) { return run.scenario().id == "sandbox"; }
 
 class Workspace : public QObject {
     Q_OBJECT
@@ -47,6 +37,7 @@ public:
 
     Engine& engine() { return engine_; }
     Settings& settings() { return settings_; }
+    sim::Viewer& viewer() { return viewer_; }
 
     // What is open.
     /// A scenario's id or path; `opened` or `failed` follows. What was open stays until then.
@@ -67,29 +58,31 @@ public:
     RecordingPtr sharedRecording() const { return playback_ ? playback_->shared() : nullptr; }
 
     // Acting: branches.
-    const std::vector<Branch>& branches() const { return branches_; }
-    int currentBranch() const { return current_; }
+    const std::vector<Branch>& branches() const { return branches_.all(); }
+    int currentBranch() const { return branches_.index(); }
     /// Does `action` behind everything up to the cursor's instant; `acted` or `failed` follows.
     /// `name` empty: the next "what-if N".
     void act(scenario::Action action, scenario::End end = {}, const std::string& name = {});
     /// Who does acts in place of that: the cluster that is shown still goes on. Null: nobody.
     using Actor = std::function<void(scenario::Action, scenario::End)>;
-    void setActor(Actor actor) { actor_ = std::move(actor); }
+    void setActor(Actor actor) {
+        actor_ = std::move(actor);
+        viewer_.set_live(actor_ != nullptr);
+    }
     bool actsElsewhere() const { return actor_ != nullptr; }
     /// A branch of the current one at the cursor, made by somebody else.
     void addBranch(RecordingPtr recording, const std::string& name, const std::string& act = {});
-    /// A branch that differs from the start, because it has another text. It replaces the current
-    /// one if that has the same name and no branches of its own, so that typing makes only one.
+    /// See `sim::Branches::add_rewrite`.
     void addRewrite(RecordingPtr recording, sim::RunDocument document, const std::string& name);
     /// Of the current branch. Pre: something is open.
     std::shared_ptr<const sim::RunDocument> document() const {
-        return branches_.at(static_cast<std::size_t>(current_)).document;
+        return branches_.current().document;
     }
-    void setDocument(sim::RunDocument document);
+    void setDocument(sim::RunDocument document) { branches_.set_document(std::move(document)); }
     /// The cursor keeps its time.
     void goToBranch(int index);
-    bool canUndo() const;
-    bool canRedo() const;
+    bool canUndo() const { return branches_.can_undo(); }
+    bool canRedo() const { return branches_.can_redo(); }
     void undo();
     void redo();
 
@@ -166,16 +159,14 @@ Q_SIGNALS:
 private:
     void use(RecordingPtr recording, std::optional<core::Instant> time);
     void start(RecordingPtr recording, const std::string& name);
-    void enter(Branch branch, core::Instant time);
+    void enterBranch(core::Instant time);
     void findFollowed();
     void light();
 
     Settings settings_;
     std::unique_ptr<Playback> playback_;
-    std::vector<Branch> branches_;
-    std::vector<int> undone_;  // children that undo left, the last one is taken first
-    int current_ = -1;
-    int acts_ = 0;
+    sim::Branches branches_;
+    sim::Viewer viewer_;
     Actor actor_;
     std::string selected_;
     std::string hovered_;

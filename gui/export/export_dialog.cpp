@@ -2,14 +2,12 @@
 
 #include "gui/canvas/painter.h"
 #include "gui/engine/text.h"
-#include "gui/panels/second_world.h"
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/file_row.h"
 #include "gui/widgets/format.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 #include "sim/tell/export/svg.h"
-#include "sim/tell/scene/side_by_side.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -26,7 +24,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum What : int { whole_window, stage, logs, space_time, disk };
+enum What : int { whole_window, stage, space_time, disk };
 enum Form : int { png, fine_png, svg, page };
 
 /// Writes SVG if the file name ends in `.svg`, and otherwise a raster image at `scale`.
@@ -56,12 +54,11 @@ ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sour
                             : workspace.say({"Export image", "导出图片"}));
     what_->setObjectName(u"exportWhat"_s);
     what_->addItems({workspace.say({"Whole window", "整个窗口"}), workspace.say({"Stage", "舞台"}),
-                     workspace.say({"Logs", "日志"}),
                      workspace.say({"Space-time diagram", "时空图"})});
     what_->setCurrentIndex(stage);
-    if (sources_.sandbox) what_->setMaxCount(logs);
+    if (sources_.sandbox) what_->setMaxCount(space_time);
     // Only of a disk that is looked at is anything known.
-    if (world.disk().isVisible()) {
+    if (!sources_.sandbox && world.shows() == sim::View::disk) {
         what_->addItem(workspace.say({"Disk", "磁盘"}));
         what_->setCurrentIndex(disk);
     }
@@ -112,7 +109,7 @@ void ExportDialog::propose() {
     // A page has the pictures of all moments.
     what_->setEnabled(form_->currentIndex() != page);
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::PicturesLocation);
-    const QString names[] = {u"window"_s, u"stage"_s, u"logs"_s, u"space-time"_s, u"disk"_s};
+    const QString names[] = {u"window"_s, u"stage"_s, u"space-time"_s, u"disk"_s};
     const QString opened =
         sources_.sandbox ? u"sandbox"_s : toQt(workspace_.branches().front().name);
     const QString time =
@@ -165,38 +162,14 @@ SaveResult ExportDialog::write(const QString& file) {
     if (sources_.sandbox)
         return writePicture(*sources_.sandbox, file, scale, fromQt(sources_.title),
                             workspace_.language());
-    SecondWorld& second = world_.second();
-    const bool both = second.comparing() && what_->currentIndex() != space_time;
-    const sim::scene::Size size{static_cast<double>(world_.width()) / (both ? 2 : 1),
-                                static_cast<double>(world_.height())};
-    // What is hidden has no size of its own.
-    const auto shown = [&](Canvas& canvas, const auto& hidden) {
-        return canvas.isVisible() ? canvas.list() : hidden();
-    };
-    sim::scene::DrawList list =
-        what_->currentIndex() == logs
-            ? shown(world_.logs(),
-                    [&] {
-                        return logsPicture(workspace_, size, world_.logsView(), false,
-                                           second.scale());
-                    })
-        : what_->currentIndex() == space_time
-            ? shown(world_.spaceTime(),
-                    [&] { return spaceTimePicture(workspace_, size, world_.staging()); })
-        : what_->currentIndex() == disk
-            ? world_.disk().list()
-            : stagePicture(workspace_,
-                           world_.stage().isVisible() ? world_.stage().list().size : size,
-                           world_.staging(), world_.form(), second.scale());
-    if (both) {
-        const auto [left, right] = world_.titles();
-        const sim::scene::DrawList beside =
-            what_->currentIndex() == logs   ? second.logsPicture(list.size)
-            : what_->currentIndex() == disk ? second.disk().list()
-                                            : second.stagePicture(list.size);
-        list =
-            sim::scene::side_by_side(list, fromQt(left), beside, fromQt(right), workspace_.theme());
-    }
+    // The charts and the other forms of the stage count as the stage.
+    const sim::View shown = world_.shows();
+    const bool is_other = shown == sim::View::space_time || shown == sim::View::disk;
+    const sim::scene::DrawList list =
+        world_.exported(what_->currentIndex() == space_time ? sim::View::space_time
+                        : what_->currentIndex() == disk     ? sim::View::disk
+                        : is_other                          ? sim::View::stage
+                                                            : shown);
     return writePicture(list, file, scale, fromQt(sources_.title), workspace_.language());
 }
 

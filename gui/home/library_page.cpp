@@ -1,5 +1,6 @@
 #include "gui/home/library_page.h"
 
+#include "gui/home/card_pictures.h"
 #include "gui/widgets/card_button.h"
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/plain_label.h"
@@ -67,8 +68,11 @@ bool fits(const LibraryCard& card, std::string_view search, std::string_view con
 }
 
 LibraryPage::LibraryPage(Workspace& workspace, const sim::lesson::Glossary& glossary,
-                         std::vector<LibraryCard> cards, QWidget* parent)
-    : QWidget(parent), workspace_(workspace), glossary_(glossary), cards_(std::move(cards)) {
+                         QWidget* parent)
+    : QWidget(parent),
+      workspace_(workspace),
+      glossary_(glossary),
+      pictures_(new CardPictures(workspace, this)) {
     setObjectName(QStringLiteral("library"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(4 * grid, 3 * grid, 4 * grid, 0);
@@ -104,15 +108,6 @@ LibraryPage::LibraryPage(Workspace& workspace, const sim::lesson::Glossary& glos
     column->addLayout(top);
     column->addWidget(hairline(this));
 
-    std::set<std::string> concepts;
-    for (const LibraryCard& card : cards_)
-        concepts.insert(card.teaches.begin(), card.teaches.end());
-    for (const std::string& id : concepts) {
-        const sim::lesson::Term* term = glossary_.find(id);
-        concepts_->addItem(term ? toQt(term->short_name(workspace_.language())) : toQt(id),
-                           toQt(id));
-    }
-
     scroll_ = new QScrollArea(this);
     scroll_->setObjectName(QStringLiteral("library-cards"));
     scroll_->setWidgetResizable(true);
@@ -125,6 +120,19 @@ LibraryPage::LibraryPage(Workspace& workspace, const sim::lesson::Glossary& glos
     connect(concepts_, &QComboBox::currentIndexChanged, this, &LibraryPage::fill);
     connect(paused_, &QCheckBox::toggled, this,
             [this](bool on) { workspace_.settings().set(QStringLiteral("library/paused"), on); });
+    fill();
+}
+
+void LibraryPage::setCards(std::vector<LibraryCard> cards) {
+    cards_ = std::move(cards);
+    std::set<std::string> concepts;
+    for (const LibraryCard& card : cards_)
+        concepts.insert(card.teaches.begin(), card.teaches.end());
+    for (const std::string& id : concepts) {
+        const sim::lesson::Term* term = glossary_.find(id);
+        concepts_->addItem(term ? toQt(term->short_name(workspace_.language())) : toQt(id),
+                           toQt(id));
+    }
     fill();
 }
 
@@ -153,6 +161,7 @@ QWidget* LibraryPage::makeCard(const LibraryCard& card) {
     auto* words = new QVBoxLayout(open);
     words->setContentsMargins(grid * 3 / 2, grid * 3 / 2, grid * 3 / 2, grid);
     words->setSpacing(grid);
+    words->addWidget(pictures_->widgetFor(card.id));
     words->addWidget(wrapped(title, QStringLiteral("title"), open));
     words->addWidget(wrapped(toQt(card.summary.in(language)), {}, open));
     words->addWidget(wrapped(toQt(card.id), QStringLiteral("quiet"), open));
@@ -215,7 +224,9 @@ void LibraryPage::fill() {
     }
     if (group.empty())
         cells->addWidget(
-            wrapped(workspace_.say({"No scenarios match your search.", "没有包含这些词的场景。"}),
+            wrapped(cards_.empty() ? workspace_.say({"Reading the library…", "正在读取场景库……"})
+                                   : workspace_.say({"No scenarios match your search.",
+                                                     "没有包含这些词的场景。"}),
                     QStringLiteral("quiet"), page),
             0, 0, 1, columns_);
     cells->setRowStretch(row + 1, 1);

@@ -37,12 +37,17 @@ std::vector<LibraryCard> readLibraryCards();
 /// Has the card all the words of `search`, and the concept, if one is asked for?
 bool fits(const LibraryCard& card, std::string_view search, std::string_view concept_id);
 
+class CardPictures;
+
 class LibraryPage : public QWidget {
     Q_OBJECT
 
 public:
     LibraryPage(Workspace& workspace, const sim::lesson::Glossary& glossary,
-                std::vector<LibraryCard> cards, QWidget* parent = nullptr);
+                QWidget* parent = nullptr);
+
+    /// Until then, the page says that it is reading them.
+    void setCards(std::vector<LibraryCard> cards);
 
     void focusSearch();
 
@@ -65,6 +70,7 @@ private:
     QComboBox* concepts_;
     QCheckBox* paused_;
     QScrollArea* scroll_;
+    CardPictures* pictures_;
     int columns_ = 0;
 };
 

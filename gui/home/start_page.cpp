@@ -16,6 +16,7 @@
 #include <QStackedWidget>
 #include <QToolButton>
 
+#include <QPointer>
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -97,7 +98,8 @@ bool StartPage::eventFilter(QObject* watched, QEvent* event) {
 void StartPage::restyle() { setStyleSheet(cardStyleOf(workspace_.theme())); }
 
 void StartPage::refresh() {
-    const int page = pages_->currentIndex();
+    // Out of sight, the library would be filled for nothing.
+    const int page = isVisible() ? pages_->currentIndex() : 0;
     restyle();
     rebuild();
     turnTo(static_cast<Page>(page));
@@ -263,10 +265,21 @@ QWidget* StartPage::makeCourse() {
     return scrolled(inside);
 }
 
+void StartPage::fillLibrary() {
+    if (!cards_.empty()) return library_page_->setCards(cards_);
+    if (std::exchange(is_reading_cards_, true)) return;
+    workspace_.engine().post([](const JobControl&) { return readLibraryCards(); },
+                             [page = QPointer(this)](std::vector<LibraryCard> cards) {
+                                 if (page.isNull()) return;
+                                 page->cards_ = std::move(cards);
+                                 if (page->library_page_ != nullptr) page->fillLibrary();
+                             });
+}
+
 void StartPage::turnTo(Page page) {
     if (page == Page::library && library_page_ == nullptr) {
-        if (cards_.empty()) cards_ = readLibraryCards();
-        library_page_ = new LibraryPage(workspace_, library_.glossary, cards_);
+        library_page_ = new LibraryPage(workspace_, library_.glossary);
+        fillLibrary();
         connect(library_page_, &LibraryPage::backWanted, this, &StartPage::showStartPage);
         connect(library_page_, &LibraryPage::scenarioWanted, this, &StartPage::scenarioWanted);
         constexpr int index = static_cast<int>(Page::library);

@@ -65,6 +65,7 @@ private:
     QWidget* makeTracks();
     QWidget* makeModules();
     QWidget* makeRows(const std::vector<std::string>& ids);
+    void fillLibrary();
     void turnTo(Page page);
     bool walk(int key);
 
@@ -73,6 +74,7 @@ private:
     const sim::lesson::Progress& progress_;
     QStackedWidget* pages_;
     LibraryPage* library_page_ = nullptr;
+    bool is_reading_cards_ = false;
     std::vector<LibraryCard> cards_;  ///< read when the library's door is first opened
 };
 

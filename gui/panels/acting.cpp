@@ -5,7 +5,6 @@
 #include "gui/panels/drag_bin.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/teach/actions/other_settings.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
@@ -84,6 +83,7 @@ Acting::Acting(Workspace& workspace, QWidget& window)
 void Acting::setRule(
     std::function<scenario::Text(std::string_view act, std::string_view entity)> refusal) {
     refusal_ = std::move(refusal);
+    workspace_.viewer().set_rule(refusal_);
 }
 
 void Acting::setBranchName(std::function<std::string()> name) { branch_name_ = std::move(name); }
@@ -92,29 +92,17 @@ QString Acting::say(const scenario::Text& text) const {
     return toQt(text.in(workspace_.language()));
 }
 
-sim::Aim Acting::aim() const {
-    const bool is_past = workspace_.recording().was_served() && !workspace_.actsElsewhere();
-    return {workspace_.recording(), workspace_.playback()->view(),
-            is_past ? sim::ActionRule(sim::refuse_in_the_past) : refusal_};
-}
+sim::Aim Acting::aim() const { return workspace_.viewer().aim(*workspace_.playback()); }
 
 std::vector<Act> Acting::actsOn(std::string_view entity) const {
     return workspace_.isOpen() ? aim().acts(entity) : std::vector<Act>{};
 }
 
-bool Acting::useTool(sim::stage::Tool tool, const std::string& entity, QPoint global) {
-    if (tool == sim::stage::Tool::other) {
-        if (actsOn(whoActs(entity)).empty()) return false;
-        showMenu(toQt(entity), global);
-        return true;
-    }
-    const std::optional<Act> act = aim().act(tool, entity);
-    if (!act) return false;
-    if (act->legal())
-        perform(*act, act->choices.front());
+void Acting::use(const Act& act) {
+    if (act.legal())
+        perform(act, act.choices.front());
     else
-        Q_EMIT told(say(act->why_not), {});
-    return act->legal();
+        Q_EMIT told(say(act.why_not), {});
 }
 
 void Acting::perform(const Act& act, const ActChoice& choice) {
@@ -275,23 +263,6 @@ void Acting::addToMenu(QMenu& menu, const std::string& entity, const Act& act) {
     }
 }
 
-/// What is not done at the cursor but holds from the beginning: the two runs then stand side by
-/// side.
-void Acting::addSettings(QMenu& menu, const std::string& entity) {
-    if (!may_compare_ || !may_compare_()) return;
-    const auto offered = sim::other_settings(entity, workspace_.recording());
-    if (offered.empty()) return;
-    QMenu* list = menu.addMenu(workspace_.say({"Rerun and compare with", "对比：从头开始，换成"}));
-    list->menuAction()->setObjectName(QStringLiteral("settings"));
-    for (const sim::OtherSetting& one : offered) {
-        const QString title = say(one.title);
-        QAction* entry = list->addAction(literalMenuText(title));
-        entry->setObjectName(QStringLiteral("setting:") + toQt(one.id));
-        connect(entry, &QAction::triggered, this,
-                [this, title, sets = one.sets] { Q_EMIT settingsWanted(sets, title); });
-    }
-}
-
 QMenu* Acting::makeMenu(const std::string& entity) {
     const std::vector<Act> acts = actsOn(entity);
     if (acts.empty()) return nullptr;
@@ -312,7 +283,6 @@ QMenu* Acting::makeMenu(const std::string& entity) {
     }
     for (const Act& act : acts)
         if (act.legal()) addToMenu(*menu, entity, act);
-    addSettings(*menu, entity);
     menu->addSeparator();
     // One reason for all is said once.
     const auto reason = [](const Act& act) { return act.why_not.by_language; };

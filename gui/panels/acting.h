@@ -47,8 +47,6 @@ public:
     /// each time.
     void setRule(
         std::function<scenario::Text(std::string_view act, std::string_view entity)> refusal);
-    /// Whether the same run with other settings may be looked at beside this one. Asked each time.
-    void setComparing(std::function<bool()> may) { may_compare_ = std::move(may); }
     /// What the branch of an act is called; empty: the next "what-if". Asked each time.
     void setBranchName(std::function<std::string()> name);
 
@@ -57,8 +55,8 @@ public:
     bool act(const std::string& entity, const std::string& act, const std::string& choice = {});
     /// Pre: a run is open.
     sim::Aim aim() const;
-    /// False if it cannot be used there. The reason is reported if `entity` is a target at all.
-    bool useTool(sim::stage::Tool tool, const std::string& entity, QPoint global);
+    /// Its first choice. If it is refused, the reason is told.
+    void use(const sim::Act& act);
     /// The act of a key on the selection.
     bool actByKey(char key);
     /// The menu of a thing, not shown; it deletes itself when closed. Null: nothing can be done.
@@ -81,15 +79,12 @@ public:
 Q_SIGNALS:
     /// A sentence for a person, and how to undo what was done; empty: nothing was done.
     void told(const QString& what, const QString& undo);
-    /// `PATH=VALUE`, from the beginning.
-    void settingsWanted(const std::vector<std::string>& sets, const QString& title);
 
 private:
     void perform(const sim::Act& act, const sim::ActChoice& choice);
     void performLive(const sim::ActChoice& choice);
     void onActed(int branch);
     void addToMenu(QMenu& menu, const std::string& entity, const sim::Act& act);
-    void addSettings(QMenu& menu, const std::string& entity);
     QString say(const scenario::Text& text) const;
     QString nameOf(const std::string& entity) const;
     std::string whoActs(const std::string& entity) const;
@@ -108,7 +103,6 @@ private:
     std::vector<Canvas*> canvases_;
     std::function<scenario::Text(std::string_view act, std::string_view entity)> refusal_;
     std::function<std::string()> branch_name_;
-    std::function<bool()> may_compare_;
     QString doing_;  ///< what was done, until its branch is there
     DragBin* bin_ = nullptr;
     Canvas* dragging_on_ = nullptr;

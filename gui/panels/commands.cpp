@@ -1,4 +1,5 @@
 #include "gui/panels/commands.h"
+#include "core/base/assert.h"
 
 #include <QWidget>
 
@@ -31,6 +32,14 @@ QAction* Commands::add(Command command) {
     commands_.push_back(std::move(command));
     actions_.push_back(action);
     return action;
+}
+
+void Commands::nest(sim::scene::Bilingual submenu, std::initializer_list<const char*> ids) {
+    for (const char* id : ids) {
+        const auto found = std::ranges::find(commands_, QString::fromLatin1(id), &Command::id);
+        ASSERT(found != commands_.end(), "there is no such command");
+        found->submenu = submenu;
+    }
 }
 
 QAction* Commands::find(const QString& id) const {

@@ -32,6 +32,7 @@ struct Command {
     std::function<bool()> checked = {};  ///< empty: it is not a switch
     bool in_menu = true;                 ///< false: only by key and palette
     bool line_before = false;            ///< a separator above it in the menu
+    std::optional<sim::scene::Bilingual> submenu = {};
 };
 
 class Commands : public QObject {
@@ -41,6 +42,8 @@ public:
     explicit Commands(QWidget& window);
 
     QAction* add(Command command);
+    /// Puts these commands into a submenu, at the place of the first.
+    void nest(sim::scene::Bilingual submenu, std::initializer_list<const char*> ids);
     /// Null if there is none.
     QAction* find(const QString& id) const;
     const std::deque<Command>& all() const { return commands_; }

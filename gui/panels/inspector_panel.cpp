@@ -22,9 +22,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr Bilingual nothing_inspected{
-    "Click an object on the stage or in the logs to see its details.",
-    "点击舞台或日志中的任何东西，它的数值会显示在这里。"};
+constexpr Bilingual nothing_inspected{"Click an object on the stage to see its details.",
+                                      "点击舞台上的任何东西，它的数值会显示在这里。"};
 constexpr std::size_t visited_max = 64;
 
 bool leads(const QModelIndex& index) {

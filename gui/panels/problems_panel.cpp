@@ -54,6 +54,12 @@ void ProblemsPanel::setActive(bool is_active) {
     list();
 }
 
+void ProblemsPanel::goToFirst() {
+    goes_there_ = true;
+    left_at_ = workspace_.playback()->position();
+    goThere();
+}
+
 bool ProblemsPanel::isAsOpened() const {
     return is_new_ && goes_there_ && problems_ && workspace_.playback()->position() == left_at_;
 }
@@ -95,6 +101,7 @@ void ProblemsPanel::chooseCheck(const std::string& check) {
         return std::ranges::count(one.checks, check) > 0;
     });
     if (found != all.end()) problems_->choose(static_cast<std::size_t>(found - all.begin()));
+    goThere();
     diagnose();
 }
 

@@ -28,6 +28,8 @@ public:
     void setActive(bool is_active);
     /// A run that has just been opened stays where it is.
     void stayHere() { goes_there_ = false; }
+    /// Moves to the first problem of the current branch, once it is listed.
+    void goToFirst();
     /// Whether the cursor and the stage are as the panel has set them for a new run.
     bool isAsOpened() const;
     /// Shows what a count or a harmed record stands for. False: `entity` is neither.
@@ -42,6 +44,7 @@ Q_SIGNALS:
     void fixWanted(const RecordingPtr& fixed, const std::vector<std::string>& settings,
                    const std::string& name);
     void comparisonWanted(const RecordingPtr& fixed, const QString& title);
+    void searchWanted();
     void explanationWanted(const QString& check);
 
 protected:

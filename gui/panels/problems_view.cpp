@@ -285,6 +285,14 @@ void ProblemsPanel::addSummary(QBoxLayout& column) {
         }));
     buttons->addStretch();
     column.addLayout(buttons);
+    if (run.was_served()) return;
+    auto* next = new QHBoxLayout;
+    next->setContentsMargins(grid, 0, grid, 0);
+    next->addWidget(panelButton(u"searchOthers"_s,
+                                workspace_.say({"Search for other failures", "搜索其他失败"}),
+                                [this] { Q_EMIT searchWanted(); }));
+    next->addStretch();
+    column.addLayout(next);
 }
 
 }  // namespace brokerscope::gui

@@ -100,7 +100,7 @@ void TimelinePanel::listBranches() {
 
 void TimelinePanel::press(const QString& entity, QPointF place) {
     if (!workspace_.isOpen()) return;
-    if (entity == u"button:play"_s || entity == u"button:undo"_s)
+    if (entity == u"button:play"_s || entity == u"button:undo"_s || entity == u"button:sandbox"_s)
         return commands_.find(entity.section(u':', 1))->trigger();
     if (entity == u"button:branches"_s) return listBranches();
     if (entity.startsWith(u"branch:"_s))
@@ -163,6 +163,8 @@ sim::scene::DrawList TimelinePanel::picture(sim::scene::Size size) {
     transport.can_undo = workspace_.canUndo();
     if (!acting_ && std::ssize(workspace_.branches()) > rows())
         transport.more = {{"branches", fromQt(workspace_.say({"Branches…", "分支…"}))}};
+    if (!in_lesson_ && isSandbox(workspace_.recording()))
+        transport.more.push_back({"sandbox", fromQt(workspace_.say({"Back to live", "回到实时"}))});
     return sim::scene::scaled(
         sim::stage::draw(transport, workspace_.look({size.width / scale(), size.height / scale()})),
         scale());

@@ -78,7 +78,8 @@ void TopBar::fill() {
     row->setContentsMargins(2 * grid, 0, 3 * grid, 0);
     row->setSpacing(grid / 2);
     row->addWidget(button(u"doors"_s, "brand"));
-    for (const QString& tab : {u"sandbox"_s, u"door-course"_s, u"door-library"_s}) {
+    for (const QString& tab :
+         {u"sandbox"_s, u"door-course"_s, u"door-library"_s, u"door-audit"_s}) {
         row->addWidget(button(tab, "tab"));
         buttons_[tab]->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
     }
@@ -88,7 +89,7 @@ void TopBar::fill() {
     for (const QString& command : {u"serve"_s, u"compare"_s, u"presenter"_s, u"language"_s})
         row->addWidget(button(command, "flat"));
     for (const QString& command :
-         {u"next-lesson"_s, u"beginLesson"_s, u"edit"_s, u"share"_s, u"continue"_s})
+         {u"next-lesson"_s, u"beginLesson"_s, u"searchFaults"_s, u"edit"_s, u"share"_s})
         row->addWidget(button(command, "framed"));
     row->addWidget(menu_);
     for (int i = 1; i < row->count(); ++i)
@@ -108,8 +109,17 @@ void TopBar::fillMenus() {
         for (std::size_t i = 0; i < commands_.all().size(); ++i) {
             const Command& command = commands_.all()[i];
             if (command.group != group || !command.in_menu) continue;
-            if (command.line_before) menu->addSeparator();
-            menu->addAction(commands_.action(i));
+            QMenu* into = menu;
+            if (const auto title = command.submenu) {
+                into = menu->findChild<QMenu*>(toQt(title->en));
+                if (into == nullptr) {
+                    into = menu->addMenu(QString());
+                    into->setObjectName(toQt(title->en));
+                    submenus_.emplace_back(*title, into);
+                }
+            }
+            if (command.line_before) into->addSeparator();
+            into->addAction(commands_.action(i));
         }
         // Not a mnemonic, which the Chinese names would have to spell out.
         const QKeySequence key(u"Alt+"_s + QLatin1Char(wordsOf(group).in("en").front()));
@@ -141,6 +151,10 @@ void TopBar::refresh() {
     for (int group = 0; QAction * action : menu_->menu()->actions()) {
         action->setText(workspace_.say(wordsOf(static_cast<CommandGroup>(group++))));
         action->menu()->setAccessibleName(action->text());
+    }
+    for (const auto& [title, menu] : submenus_) {
+        menu->setTitle(workspace_.say(title));
+        menu->setAccessibleName(menu->title());
     }
     menu_->setAccessibleName(workspace_.say({"Menu", "菜单"}));
     search_->setPlaceholderText(workspace_.say({"Search the lessons", "搜索课程"}));
@@ -225,12 +239,13 @@ void TopBar::fit() {
     const auto of = [this](const char* command) { return buttons_.at(QLatin1StringView(command)); };
     offer({of("sandbox"), of("door-course"), of("door-library")}, true);
     offer({of("beginLesson")}, is_run && offers_lesson_);
-    offer({of("edit")}, is_run);
-    offer({of("continue")}, plays);
     offer({of("next-lesson")}, is_built);
+    offer({of("edit")}, plays || is_built);
+    offer({of("door-audit")}, true);
+    offer({of("searchFaults")}, is_run);
     offer({of("language")}, true);
     offer({search_}, is_built);
-    offer({of("share")}, is_built || page_ == Page::continued);
+    offer({of("share")}, is_built || is_run);
     // A fixed threshold, so that the tabs keep their places from page to page.
     if (const int name = brand->fontMetrics().horizontalAdvance(product) + 2 * grid;
         width() >= 10 * name && name <= spare) {

@@ -10,6 +10,8 @@
 
 #include <map>
 
+class QMenu;
+
 namespace brokerscope::gui {
 
 class Commands;
@@ -18,7 +20,7 @@ class TopBar : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Page : std::uint8_t { home, course, library, sandbox, continued, lesson, run };
+    enum class Page : std::uint8_t { home, course, library, audit, sandbox, lesson, run };
 
     TopBar(Workspace& workspace, Commands& commands, QWidget* parent = nullptr);
 
@@ -49,6 +51,7 @@ private:
     Workspace& workspace_;
     Commands& commands_;
     std::map<QString, QToolButton*> buttons_;  // by command
+    std::vector<std::pair<sim::scene::Bilingual, QMenu*>> submenus_;
     QLabel* title_;
     QComboBox* variant_;
     QLineEdit* search_;

@@ -2,8 +2,6 @@
 
 #include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
-#include "sim/scenario/document.h"
-#include "sim/scenario/load.h"
 #include "sim/teach/sandbox/screen/controls.h"
 
 #include <QInputDialog>
@@ -49,19 +47,12 @@ std::string_view controlOf(const QKeyEvent& event) {
 SandboxPage::SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent)
     : Canvas(u"sandbox"_s, parent), workspace_(workspace), manual_(manual_time) {
     setSource([this](sim::scene::Size size) {
-        active().set_preferences({.reduces_motion = workspace_.reducedMotion(),
-                                  .is_presenting = workspace_.presenter()});
-        return active().draw(workspace_.theme(), workspace_.language(), size);
+        screen_.set_preferences({.reduces_motion = workspace_.reducedMotion(),
+                                 .is_presenting = workspace_.presenter()});
+        return screen_.draw(workspace_.theme(), workspace_.language(), size);
     });
-    // A built cluster's records come and go, so the keyboard reaches them through the scoreboard.
-    const auto set_walks = [this] {
-        if (continued_)
-            setWalks({});
-        else
-            setWalks({"button:", "node:", "group:", "partition:"});
-    };
-    connect(this, &SandboxPage::changed, this, set_walks);
-    set_walks();
+    // Records come and go, so the keyboard reaches them through the scoreboard.
+    setWalks({"button:", "node:", "group:", "partition:"});
     const auto look = [this] {
         setAccessibleName(workspace_.say({"Sandbox", "沙盒"}));
         refresh();
@@ -105,29 +96,15 @@ void SandboxPage::connectPointer() {
     });
     connect(this, &Canvas::menuWanted, this, [this](const QString& entity) {
         if (entity.startsWith(u"button:"_s) || entity == u"time"_s) return;
-        if (shown().status().is_aiming) press("button:cancel");
+        if (screen_.status().is_aiming) press("button:cancel");
         press("button:other");
         press(fromQt(entity));
-        if (shown().status().is_aiming) press("button:cancel");
+        if (screen_.status().is_aiming) press("button:cancel");
     });
 }
 
-const sandbox::HostedScreen& SandboxPage::shown() const {
-    if (continued_) return *continued_;
-    return screen_;
-}
-
-sandbox::HostedScreen& SandboxPage::active() {
-    if (continued_) return *continued_;
-    return screen_;
-}
-
-QString SandboxPage::title() const {
-    return continued_ ? toQt(continued_->title(workspace_.language())) : QString();
-}
-
 void SandboxPage::reveal(std::string_view entity) {
-    if (continued_ || screen_.state().shows_all_controls || !placeOf(entity).isEmpty()) return;
+    if (screen_.state().shows_all_controls || !placeOf(entity).isEmpty()) return;
     press("button:more");
     if (placeOf(entity).isEmpty()) press("button:more");
 }
@@ -153,7 +130,7 @@ void SandboxPage::hideEvent(QHideEvent* event) {
 }
 
 void SandboxPage::advance(double seconds) {
-    if (active().advance(seconds)) refresh();
+    if (screen_.advance(seconds)) refresh();
 }
 
 void SandboxPage::pressAt(const QString& entity, QPointF place) {
@@ -163,19 +140,23 @@ void SandboxPage::pressAt(const QString& entity, QPointF place) {
 }
 
 void SandboxPage::press(std::string_view entity, double across) {
-    switch (active().press(entity, across)) {
+    switch (screen_.press(entity, across)) {
         case sandbox::Request::save: askWhereToSave(); break;
         case sandbox::Request::ask_for_key: askForKey(); break;
         case sandbox::Request::ask_for_value: askForValue(); break;
         case sandbox::Request::search: search(); break;
         case sandbox::Request::stop_work: workspace_.engine().cancel(std::exchange(job_, 0)); break;
         case sandbox::Request::explain: explain(); break;
-        case sandbox::Request::open_trace: openTrace(); break;
+        case sandbox::Request::list_problems:
+            Q_EMIT problemsWanted(screen_.focus().value_or(sandbox::Focus{}));
+            break;
         case sandbox::Request::choose:
             showMenu(placeOf(entity).isEmpty() ? menu_place_ : placeOf(entity).center());
             break;
-        case sandbox::Request::rerun: rerun(); break;
-        case sandbox::Request::close: discardContinued(); break;
+        case sandbox::Request::list_faults:
+            Q_EMIT faultsWanted(u"node:"_s + toQt(screen_.menu("en").title),
+                                mapToGlobal(menu_place_.toPoint()));
+            break;
         case sandbox::Request::none: break;
     }
     Q_EMIT changed();
@@ -186,7 +167,7 @@ bool SandboxPage::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const auto& key = *static_cast<QKeyEvent*>(event);
         // Without a choice, a zoom or a callout to cancel, Escape leaves full screen.
-        const bool is_idle = !shown().status().can_cancel;
+        const bool is_idle = !screen_.status().can_cancel;
         if (!controlOf(key).empty() && (key.key() != Qt::Key_Escape || !is_idle)) {
             event->accept();
             return true;
@@ -254,55 +235,14 @@ void SandboxPage::search() {
 void SandboxPage::explain() {
     const std::string language = workspace_.language();
     job_ = workspace_.engine().post(
-        [text = shown().scenario_text(), focus = active().focus().value_or(sandbox::Focus{}),
+        [text = screen_.scenario_text(), focus = screen_.focus().value_or(sandbox::Focus{}),
          language](const JobControl& control) {
             return sandbox::story_of(text, focus, language, control.asker());
         },
         [page = QPointer(this), language](const sandbox::RecordStory& story) {
             if (page.isNull()) return;
             page->job_ = 0;
-            page->active().show_story(story, language);
-            page->refresh();
-        });
-}
-
-void SandboxPage::openRun(std::function<void()> then) {
-    workspace_.engine().post(
-        [text = shown().scenario_text()](const JobControl& control) {
-            auto loaded = scenario::load(text, "the sandbox");
-            return loaded ? sim::Recording::make(std::move(*loaded), {}, control.asker()) : nullptr;
-        },
-        [page = QPointer(this), now = shown().status().now,
-         next = std::move(then)](RecordingPtr recording) {
-            if (page.isNull() || !page->isVisible() || recording == nullptr) return;
-            page->workspace_.open(std::move(recording));
-            page->workspace_.playback()->seek(now);
-            next();
-        });
-    Q_EMIT told(workspace_.say({"Opening the trace of this run. The Sandbox tab leads back.",
-                                "正在打开本次运行的轨迹。点击“沙盒”可返回。"}));
-}
-
-void SandboxPage::openTrace() {
-    const std::optional<sandbox::Focus> found = shown().focus();
-    if (!found) return;
-    openRun([this, focus = *found] {
-        workspace_.playback()->seek(focus.time);
-        workspace_.follow(focus.record);
-        Q_EMIT explained(toQt(focus.check));
-    });
-}
-
-void SandboxPage::rerun() {
-    job_ = workspace_.engine().post(
-        [wanted = continued_->wanted()](const JobControl& control) {
-            return sandbox::record(wanted, control.asker());
-        },
-        [page = QPointer(this)](sandbox::Recorded run) {
-            if (page.isNull()) return;
-            page->job_ = 0;
-            page->continued_->show_run(std::move(run));
-            Q_EMIT page->changed();
+            page->screen_.show_story(story, language);
             page->refresh();
         });
 }
@@ -311,7 +251,7 @@ void SandboxPage::showMenu(QPointF place) {
     menu_place_ = place;
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const sandbox::Menu::Entry& entry : shown().menu(workspace_.language()).entries)
+    for (const sandbox::Menu::Entry& entry : screen_.menu(workspace_.language()).entries)
         menu->addAction(literalMenuText(toQt(entry.text)), this,
                         [this, entity = entry.entity] { press(entity); });
     menu->popup(mapToGlobal(place.toPoint()));

@@ -14,6 +14,15 @@ namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
 
+/// Raw DEFLATE in base64url, as gui/web/links.ts reads it.
+QString packed(const std::string& text) {
+    // qCompress writes four bytes of length, and then RFC 1950: two of header, and four of checksum
+    // at the end.
+    const QByteArray stream = qCompress(QByteArray::fromStdString(text));
+    return QString::fromLatin1(stream.sliced(6).chopped(4).toBase64(
+        QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals));
+}
+
 QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* parent) {
     auto* dialog = new QDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -21,10 +30,10 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
     QLabel* about = plainLabel(
         dialog,
         workspace.say(
-            {"The link holds a whole sandbox or names a lesson step, and nothing is uploaded. It "
+            {"The link holds a whole run or names a lesson step, and nothing is uploaded. It "
              "opens on any site "
              "that was made with “brokerscope lesson site”. Without a site, save a file instead.",
-             "链接包含整个沙盒或指向课程的一步，不会上传任何内容。"
+             "链接包含整个运行或指向课程的一步，不会上传任何内容。"
              "用 brokerscope lesson site 生成的网站都能打开它。"
              "没有网站时，请改为保存文件。"}));
     about->setWordWrap(true);

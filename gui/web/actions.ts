@@ -30,11 +30,13 @@ export function showActions(app: App, { entity, actions }: NonNullable<Reply['me
 }
 
 export function showChoices(app: App, { title, entries }: NonNullable<Reply['choose']>): void {
-  showDialog(title, ...entries.map(({ text, request }) => entry(text, '', () => void app.command(request))))
+  showDialog(title, ...entries.map(({ text, detail = '', request }) =>
+    entry(text, detail, () => void app.command(request))))
 }
 
-export const sandboxButton = (app: App): HTMLElement =>
-  button(say('Open in sandbox', '在沙盒中打开'), () => void app.command({ do: 'continue' }))
+/** Opens the run of the live sandbox or of a lesson as a document. */
+export const editButton = (app: App): HTMLElement =>
+  button(say('Edit', '编辑'), () => void app.command({ do: 'document' }))
 
 export function showSaving(app: App, isLesson: boolean): void {
   const save = (kind: string) => () => void app.command({ do: 'save', kind })

@@ -1,14 +1,16 @@
 // What a page needs from the app around it.
 
-import type { Place, Question, Request } from './protocol.js'
+import type { Place, Request } from './protocol.js'
 import type { Remote } from './remote.js'
 
 export interface App {
   readonly remote: Remote
   /** Sends a command to the engine's open page, and does what the reply asks for. */
   command(request: Request): Promise<void>
-  /** Opens a place and adds it to the history. With `question`, its run is also explained. */
-  go(place: Place, question?: Question): Promise<void>
+  /** Opens a place and adds it to the history. */
+  go(place: Place): Promise<void>
+  /** The open document has changed. Its address follows, so that a reload loses nothing. */
+  keepDocument(title: string): Promise<void>
   /** Shows the link to a place, and copies it. */
   share(place: Place): Promise<void>
   report(error: unknown): void

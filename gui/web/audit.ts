@@ -30,7 +30,7 @@ function reportFrame(html: string): HTMLElement {
 
 function report(app: App, { html, replays }: Audit): HTMLElement[] {
   const watch = replays.map(({ name, check, text }) =>
-    button(say(`Watch ${name}`, `观看 ${name}`), () => void app.go({ text }, { check })))
+    button(say(`Watch ${name}`, `观看 ${name}`), () => void app.go({ text, check })))
   const save = button(say('Save the report', '保存报告'), () => saveFile('audit.html', html))
   return [reportFrame(html), h('div', 'row', ...watch, save)]
 }

@@ -2,7 +2,8 @@
 
 import type { App } from './app.js'
 import type { Page } from './page.js'
-import { fill, h } from './dom.js'
+import { button, fill, h } from './dom.js'
+import { keptDocument } from './kept_sandbox.js'
 import { say } from './preferences.js'
 import type { ScenarioCard, Term } from './protocol.js'
 
@@ -41,11 +42,14 @@ export async function libraryPage(app: App): Promise<Page> {
         section(group, '', found.filter(one => one.group === group).map(card))))
   }
   search('')
+  const kept = keptDocument()
   return listPage(say('Library', '场景库'),
     say('Each scenario reproduces one behavior or incident. Play it, add your own faults, and ' +
       'have the result explained.',
       '每个场景重现一种行为或一次事故。你可以播放它、加入自己的故障，并查看对结果的解释。'),
-    h('div', 'row', searchBox(say('Search scenarios', '搜索场景'), search)), list)
+    h('div', 'row', searchBox(say('Search scenarios', '搜索场景'), search),
+      kept && button(say('Continue: ', '继续：') + kept.continues,
+        () => void app.go({ text: kept.text, at: kept.at }))), list)
 }
 
 export async function glossaryPage(app: App): Promise<Page> {

@@ -15,9 +15,7 @@ export interface HeaderCommands {
   lookChanged(): void
 }
 
-export function showHeader(
-  header: HTMLElement, current: Tab, commands: HeaderCommands, bar?: HTMLElement,
-): void {
+export function showHeader(header: HTMLElement, current: Tab, commands: HeaderCommands): void {
   const tabs: [Tab, string][] = [
     ['sandbox', say('Sandbox', '沙盒')], ['course', say('Course', '课程')],
     ['library', say('Library', '场景库')], ['audit', say('Audit', '审计')]]
@@ -46,5 +44,5 @@ export function showHeader(
     h('span', 'brand', h('img', { src: 'icon.svg', alt: '' }), h('b', 'wide-only', 'Brokerscope')),
     h('nav', '', ...tabs.map(([tab, name]) =>
       h('a', { href: `#${tab}`, ariaCurrent: tab === current ? 'page' : null }, name))),
-    bar, more, tools)
+    more, tools)
 }

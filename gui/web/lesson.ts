@@ -1,7 +1,7 @@
 // The page of a lesson: the picture, and below it the step's text, its question and its buttons.
 // The engine's lesson player decides everything; this shows what it says.
 
-import { sandboxButton, showSaving } from './actions.js'
+import { editButton, showSaving } from './actions.js'
 import type { App } from './app.js'
 import type { Page } from './page.js'
 import { askForText, notify } from './dialogs.js'
@@ -125,7 +125,7 @@ export class LessonPage implements Page {
         : say(`Step ${step + 1} of ${steps}`, `第 ${step + 1} / ${steps} 步`)),
       h('span', 'dots',
         ...Array.from({ length: steps }, (_, i) => h('i', i <= step ? 'done' : ''))),
-      student === undefined && sandboxButton(this.app))
+      student === undefined && editButton(this.app))
   }
 
   private showText(lesson: Lesson): void {

@@ -9,7 +9,11 @@ export class ProblemsPanel {
   readonly element = h('section', 'problems')
   private steps: HTMLElement[] = []
 
-  constructor(private readonly app: App, private readonly explain: (check: string) => void) {}
+  constructor(
+    private readonly app: App,
+    private readonly explain: (check: string) => void,
+    private readonly search: () => void,
+  ) {}
 
   show({ titles, chosen, details, account, applied }: Problems, run: Run): void {
     this.steps = []
@@ -30,7 +34,11 @@ export class ProblemsPanel {
       chosen === undefined && h('div', '',
         !applied && h('p', '', run.summary),
         ...account.map(line => h('p', 'quiet', line)),
-        button(say('Play from the start', '从头播放'), () => void this.playFromStart())))
+        h('div', 'buttons',
+          button(say('Play from the start', '从头播放'), () => void this.playFromStart()),
+          run.canRerun && button(say('Search for other failures', '搜索其他失败'), this.search),
+          run.canRerun && button(say('Keep the cluster running', '让集群继续运行'),
+            () => void this.app.command({ do: 'prolong' })))))
     if (details && !details.diagnosis) void this.app.command({ do: 'diagnose' })
   }
 

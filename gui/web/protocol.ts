@@ -5,10 +5,10 @@ export interface Place {
   sandbox?: string
   /** The user has changed nothing in this sandbox. */
   isUntouched?: boolean
-  /** `text` is a sandbox that continues the scenario with this title. */
-  continues?: string
-  /** It differs after each change to such a sandbox. */
-  revision?: string
+  /** The user has changed this document, so only this place holds it. */
+  isChanged?: boolean
+  /** The finding whose problem a document opens on. */
+  check?: string
   scenario?: string
   lesson?: string
   text?: string
@@ -101,8 +101,45 @@ export interface Problems {
   applied?: string
 }
 
+/** `line` is 0 if it is not in the text. */
+export interface TextError { line: number, column: number, message: string }
+export interface Completions { typed: string, choices: { text: string, help: string, fallback: string }[] }
+
+export interface SettingField {
+  name: string
+  path: string
+  value: string
+  fallback: string
+  meaning: string
+  choices: string[]
+}
+export interface SettingsForm {
+  sections: { title: string, removal: string, fields: SettingField[] }[]
+  omitted: number
+}
+
+export interface Search {
+  headline: string
+  hasFailed: boolean
+  isFinished: boolean
+  part: number
+  sentences: string[]
+  columns: string[]
+  /** `seed` is 0 unless a run of the cell failed. */
+  rows: { title: string, cells: { text: string, runs: number, seed: number }[] }[]
+  note: string
+}
+
 export interface Run {
   problems: Problems
+  /** Null: a trace cannot be edited. */
+  text: string | null
+  isChanged: boolean
+  isSandbox: boolean
+  canRerun: boolean
+  /** The one that a search proposes. */
+  guarantee: string
+  guarantees: string[]
   isComparing: boolean
   title: string
   summary: string
@@ -144,11 +181,11 @@ export interface Reply {
   ask?: { label: string, text: string }
   menu?: { entity: string, actions: Action[] }
   targets?: { entity: string, name: string, state: string }[]
-  choose?: { title: string, entries: { text: string, request: Request }[] }
-  /** The user has discarded a continued sandbox. */
-  isDiscarded?: boolean
+  choose?: { title: string, entries: { text: string, detail?: string, request: Request }[] }
   go?: Place
-  explain?: Question
+  /** For the document that `go` opens: show its editor, or the actions on this entity. */
+  opens?: 'edit'
+  actionsOf?: string
 }
 
 export interface Explanation {

@@ -1,12 +1,15 @@
-// The page of a run: its picture, and next to it its problems, its verdict and its explanation.
+// The page of a document: its picture, and around it its editor, its search, its problems, its
+// verdict and its explanation.
 
-import { sandboxButton, showSaving } from './actions.js'
+import { showSaving } from './actions.js'
 import type { App } from './app.js'
 import type { Page } from './page.js'
 import { button, choice, fill, h } from './dom.js'
+import { EditPanel } from './editing.js'
 import { say } from './preferences.js'
 import { ProblemsPanel } from './problems.js'
 import type { Explanation, Place, Question, Run } from './protocol.js'
+import { SearchPanel } from './search.js'
 import { Stage } from './stage.js'
 
 export class RunPage implements Page {
@@ -14,26 +17,39 @@ export class RunPage implements Page {
   readonly stage: Stage
   private readonly bar = h('div', 'bar')
   private readonly problems: ProblemsPanel
+  private readonly editor: EditPanel
+  private readonly search: SearchPanel
+  private readonly edit = button(say('Edit', '编辑'), () => this.toggleEditor())
   private readonly about = h('div')
   private readonly explanation = h('div', 'explanation')
   /** Of the run that `explanation` is about. */
   private hash = ''
+  private text: string | null = null
 
-  constructor(private readonly app: App, private readonly place: Place, question?: Question) {
+  constructor(private readonly app: App, private readonly place: Place) {
     this.stage = new Stage(app)
-    this.problems = new ProblemsPanel(app, check => void this.explain({ check }))
-    this.element = h('main', 'run', this.bar, this.stage.element, this.stage.transport,
+    this.problems = new ProblemsPanel(app, check => void this.explain({ check }), () => this.search.open())
+    this.editor = new EditPanel(app, () => this.stage.refresh())
+    this.search = new SearchPanel(app)
+    this.element = h('main', 'run', this.bar, this.editor.element, this.stage.element,
+      this.search.element, this.stage.transport,
       h('aside', { tabIndex: 0 }, this.problems.element, this.about, this.explanation))
     this.stage.onState = ({ run, step }) => {
       if (run) this.show(run)
       this.problems.markStep(step)
-      if (!run) return
-      if (question) void this.explain(question)
-      question = undefined
     }
   }
 
+  toggleEditor(): void {
+    this.editor.toggle()
+    this.edit.ariaPressed = String(!this.editor.element.hidden)
+  }
+
   onKey(event: KeyboardEvent): boolean {
+    if (event.key === 'f' && (event.ctrlKey || event.metaKey)) {
+      void this.app.command({ do: 'press', entity: 'button:find' })
+      return true
+    }
     return this.stage.onKey(event)
   }
 
@@ -48,7 +64,9 @@ export class RunPage implements Page {
         chosen => void this.app.go({ ...this.place, variant: variants[chosen].id, at: 0 })),
       run.isComparing && button(say('End the comparison', '结束对比'),
         () => void this.app.command({ do: 'press', entity: 'button:cancel' })),
-      sandboxButton(this.app),
+      run.isSandbox && h('a', { className: 'button', href: '#sandbox' }, say('Back to live', '回到实时')),
+      run.canRerun && button(say('Search for faults', '搜索故障'), () => this.search.open()),
+      run.text !== null && this.edit,
       button(say('Save…', '保存…'), () => showSaving(this.app, false)))
     this.problems.show(run.problems, run)
     fill(this.about,
@@ -56,7 +74,13 @@ export class RunPage implements Page {
       h('details', '', h('summary', '', say('Verdict: ', '结论：'), h('b', '', run.verdict)),
         h('pre', '', run.report)))
     if (this.hash !== run.hash) fill(this.explanation)
+    if (this.hash && (this.hash !== run.hash || this.text !== run.text)) {
+      this.app.keepDocument(run.title).catch(this.app.report)
+    }
     this.hash = run.hash
+    this.text = run.text
+    this.editor.show(run.text ?? '')
+    this.search.show(run)
   }
 
   private async explain(question: Question): Promise<void> {

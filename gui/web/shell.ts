@@ -11,11 +11,11 @@ import { askForText, closeDialog, ProgressBox, showDialog, showError } from './d
 import { h } from './dom.js'
 import { acceptDrops, checkSize, chooseFiles, saveFile } from './files.js'
 import { showHeader, type Tab } from './header.js'
-import { discardContinued, ignoreKept, keepSandbox, keptSandbox, revisionOf } from './kept_sandbox.js'
+import { ignoreKept, keepSandbox, keptSandbox, storeDocument } from './kept_sandbox.js'
 import { LessonPage } from './lesson.js'
 import { fragmentOf, placeOf } from './links.js'
 import { answersKey, look, say, stored } from './preferences.js'
-import type { DroppedFile, Place, Question, Reply, Request } from './protocol.js'
+import type { DroppedFile, Place, Reply, Request } from './protocol.js'
 import { Interrupted, type Remote } from './remote.js'
 import { RunPage } from './run.js'
 import { sandboxPage } from './sandbox.js'
@@ -52,7 +52,7 @@ export class Shell implements App {
   async start(): Promise<void> {
     this.prepareEngine()
     await this.follow(location.hash)
-    setInterval(() => { if (revisionOf(this.place)) void this.notePlace() }, keepingMilliseconds)
+    setInterval(() => { if (this.place?.sandbox) void this.notePlace() }, keepingMilliseconds)
   }
 
   readonly report = (error: unknown): void => {
@@ -64,7 +64,7 @@ export class Shell implements App {
     try {
       if (!quickCommands.has(String(request.entity ?? request.do))) void this.notePlace()
       const reply = await this.remote.call(request)
-      if (revisionOf(this.place)) void this.notePlace()
+      if (this.place?.sandbox) void this.notePlace()
       this.page?.stage?.refresh()
       await this.serve(reply)
     } catch (error) {
@@ -72,13 +72,23 @@ export class Shell implements App {
     }
   }
 
-  async go(place: Place, question?: Question, file?: DroppedFile) {
+  async go(place: Place, file?: DroppedFile) {
     try {
-      this.fragment = await fragmentOf(await this.open(place, question, file))
+      this.fragment = await fragmentOf(await this.open(place, file))
       history.pushState(null, '', this.fragment)
     } catch (error) {
       this.report(error)
     }
+  }
+
+  async keepDocument(title: string): Promise<void> {
+    const page = this.page
+    const place = await this.remote.call<Place>({ do: 'place' })
+    const fragment = await fragmentOf(place)
+    if (place.isChanged) storeDocument(place, title)
+    if (page !== this.page || this.fragment !== location.hash) return
+    this.place = place
+    history.replaceState(null, '', this.fragment = fragment)
   }
 
   async share(place: Place): Promise<void> {
@@ -112,9 +122,9 @@ export class Shell implements App {
     if (!this.page?.stage || look.isSlide) return // a slide never becomes the user's own sandbox
     const place = await this.remote.call<Place>({ do: 'place' }).catch(() => undefined)
     if (!place || !this.page.stage) return
-    const isChange = Boolean(revisionOf(this.place)) && revisionOf(place) !== revisionOf(this.place)
+    const isChange = Boolean(this.place?.sandbox) && place.sandbox !== this.place?.sandbox
     this.place = place
-    if (!revisionOf(place)) return
+    if (!place.sandbox) return
     // A link becomes the user's own sandbox with the first change, which a reload must keep.
     if (isChange && this.fragment !== '#sandbox' && this.fragment === location.hash) {
       this.fragment = '#sandbox'
@@ -155,13 +165,13 @@ export class Shell implements App {
   }
 
   /** If it fails, the page that was open continues. */
-  private async open(wanted: Place, question?: Question, file?: DroppedFile) {
+  private async open(wanted: Place, file?: DroppedFile) {
     void this.notePlace()
     const before = this.page?.stage
     before?.stop()
     try {
       const place = await this.remote.call<Place>({ do: 'open', place: wanted }, file)
-      this.showPlace(place, question)
+      this.showPlace(place)
       return place
     } catch (error) {
       if (!(error instanceof Interrupted)) before?.start()
@@ -169,13 +179,13 @@ export class Shell implements App {
     }
   }
 
-  private showPlace(place: Place, question?: Question): void {
+  private showPlace(place: Place): void {
     this.place = place
     document.title = 'Brokerscope'
     if (look.isSlide) this.show(slidePage(this, place), 'course')
-    else if (revisionOf(place)) this.show(sandboxPage(this, place.continues), 'sandbox')
+    else if (place.sandbox) this.show(sandboxPage(this), 'sandbox')
     else if (place.lesson) this.show(new LessonPage(this), 'course')
-    else this.show(new RunPage(this, place, question), 'library')
+    else this.show(new RunPage(this, place), place.text?.startsWith('scenario: sandbox\n') ? 'sandbox' : 'library')
   }
 
   private show(page: Page, tab: Tab): void {
@@ -197,7 +207,7 @@ export class Shell implements App {
         if (this.place) this.showPlace(this.place)
         else void this.follow(this.fragment)
       },
-    }, page.heading)
+    })
     this.header.after(page.element)
     page.element.tabIndex = -1
     if (!look.isSlide) page.element.focus() // the deck keeps its keys
@@ -205,23 +215,15 @@ export class Shell implements App {
   }
 
   private async serve(reply: Reply): Promise<void> {
-    const { download, ask, menu, targets, choose, go, explain } = reply
-    if (reply.isDiscarded) await this.discard()
+    const { download, ask, menu, targets, choose, go, opens, actionsOf } = reply
     if (download) saveFile(download.name, download.bytes ?? download.text ?? '')
     if (ask) askForText(ask.label, ask.text, text => void this.command({ do: 'enter', text }))
     if (menu) showActions(this, menu)
     if (targets) showTargets(this, targets)
     if (choose) showChoices(this, choose)
-    if (go) await this.go(go, explain)
-  }
-
-  private async discard(): Promise<void> {
-    await this.notePlace()
-    // A link that was only visited is not the user's, and theirs stays.
-    if (this.fragment === '#sandbox') discardContinued()
-    this.fragment = '' // so that it is not kept again on the way out
-    history.pushState(null, '', '#sandbox')
-    await this.follow('#sandbox')
+    if (go) await this.go(go)
+    if (opens && this.page instanceof RunPage) this.page.toggleEditor()
+    if (actionsOf) await this.command({ do: 'actions', entity: actionsOf })
   }
 
   /** The file of `brokerscope gui FILE`. With POST, the service worker keeps no copy of it. */
@@ -243,7 +245,7 @@ export class Shell implements App {
     await checkSize(file, true)
     const path = `/files/${file.name.slice(-80)}`
     const bytes = new Uint8Array(await file.arrayBuffer())
-    await this.go({ file: path }, undefined, { path, bytes })
+    await this.go({ file: path }, { path, bytes })
   }
 
   /** If the place itself is what fails or takes too long, the second attempt is the sandbox. */
@@ -278,7 +280,7 @@ export class Shell implements App {
       return true
     }
     const isIn = (selector: string) => target instanceof Element && target.closest(selector)
-    if (altKey || isIn('dialog, input, textarea, select')) return false
+    if (altKey || isIn('dialog, input, textarea, select, .cm-editor')) return false
     if ((key === ' ' || key === 'Enter') && isIn('button:enabled, a, summary')) return false
     return this.page?.onKey?.(event) ?? false
   }

@@ -4,6 +4,6 @@ foreach(room platform scenario/config_files scenario events
         judge/trace judge/view judge/check
         tell/scene tell/stage tell/export
         session experiment/rerun experiment/sweep experiment/fault_search experiment/audit
-        live/serve teach/document teach/lesson teach/sandbox app/web app/bench)
+        live/serve teach/document teach/lesson teach/sandbox teach/viewer app/web app/bench)
     add_subdirectory(${room})
 endforeach()

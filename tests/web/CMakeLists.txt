@@ -7,6 +7,7 @@ endfunction()
 
 browser_test(sandbox web sandbox_test.mjs)
 browser_test(files web files_test.mjs)
+browser_test(documents web documents_test.mjs)
 browser_test(class web class_test.mjs)
 browser_test(offline web offline_test.mjs)
 browser_test(lessons web lessons_test.mjs)

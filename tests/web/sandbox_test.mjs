@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
+import zlib from 'node:zlib'
 import {
   assertFits, brokerscope, button, described, desktop, download, entity, laptop, phone, press, root,
   runTests, scratch, sharedLink, shoot, startSite,
@@ -148,38 +149,34 @@ await runTests(site, {
     await entity(page, 'node:broker-3').waitFor()
   }),
 
-  'a lesson step continues as a sandbox, which is kept in front of the own cluster': async () => {
-    let link
+  'a lesson step and the sandbox are edited as documents, and the live cluster stays': async () => {
     await site.visit('', laptop, async page => {
       await press(page, 'button:consumers:+')
       await entity(page, 'node:consumer-2').waitFor()
+      await button(page, 'Edit').click()
+      await page.getByLabel('Topic orders: min.insync.replicas').waitFor()
       await page.goto(`${site.url}#lesson=when-is-it-safe&step=6`)
-      await button(page, 'Open in sandbox').click()
-      await entity(page, 'button:send').waitFor()
+      await page.locator('main.lesson').getByRole('button', { name: 'Edit' }).click()
+      await entity(page, 'button:find').waitFor()
       await described(page, 'node:broker-1', /crashed/)
       await press(page, 'button:other')
       await described(page, 'button:other', /selected/)
       await press(page, 'node:broker-3')
+      const before = page.url()
       for (const hasText of [/^Pause/, /manually/]) await page.locator('.entry', { hasText }).click()
       await described(page, 'node:broker-3', /paused/)
-      await page.waitForURL(/#sandbox$/)
+      await page.waitForURL(url => url.href !== before)
       await page.reload()
       await described(page, 'node:broker-3', /paused/)
-      await shoot(page, 'continued')
-      link = await sharedLink(page)
-      await page.keyboard.press('Escape')
-      await press(page, 'button:close')
-      await entity(page, 'node:consumer-2').waitFor()
-      await page.reload()
+      await page.getByRole('link', { name: 'Sandbox' }).click()
       await entity(page, 'node:consumer-2').waitFor()
       const picture = await download(page, () => button(page, 'Save picture').click())
       assert.equal(fs.readFileSync(picture).toString('latin1', 1, 4), 'PNG')
     })
-    await site.visit(link, phone, async page => {
-      await described(page, 'node:broker-3', /paused/)
-      await entity(page, 'button:send').waitFor()
+    const continued = fs.readFileSync(`${root}/tests/compat/4fb680f/sandbox/continued.yaml`)
+    await site.visit(`#text=${zlib.deflateRawSync(continued).toString('base64url')}`, phone, async page => {
+      await page.locator('.event b', { hasText: '0.200 s' }).waitFor({ state: 'attached' })
       await assertFits(page)
-      await shoot(page, 'continued-phone')
     })
   },
 

@@ -57,10 +57,8 @@ private:
         if (name == "place") return page_->place();
         if (name == "slide") return page_->slide_place();
         if (name == "svg") {
-            // A continued sandbox is a slide only as a plain run.
-            const bool is_copy = page_->place().contains("continues") && start_film();
             const bool was_slide = std::exchange(context_.is_slide, true);
-            const Frame frame = (is_copy ? film_ : page_)->frame(0, slide_size, slide_size.width);
+            const Frame frame = page_->frame(0, slide_size, slide_size.width);
             context_.is_slide = was_slide;
             return Json{
                 {"download", {{"name", "brokerscope.svg"}, {"text", svg_of(frame, context_)}}}};
@@ -109,10 +107,6 @@ private:
         }
         const auto source = source_at(place, context);
         if (!source) return std::unexpected(source.error());
-        if (const auto from = sandbox::parse_continuation(source->text); from && context.is_slide)
-            return open_run(*source, {{"at", from->at.time.ns}}, context);
-        else if (from)
-            return open_continuation(*from, context);
         if (!place.contains("file") && !place.contains("lesson"))
             return open_run(*source, place, context);
         if (auto saved = open_saved_sandbox(source->text, context)) return saved;

@@ -2,7 +2,7 @@
 
 #include "sim/app/web/lesson_json.h"
 #include "sim/app/web/run_files.h"
-#include "sim/app/web/viewer.h"
+#include "sim/app/web/run_screen.h"
 #include "sim/teach/lesson/challenge/challenge.h"
 #include "sim/teach/lesson/model/written_text.h"
 #include "sim/teach/lesson/play/controller.h"
@@ -27,21 +27,21 @@ public:
           text_(std::move(text)),
           original_(prepared),
 
-          viewer_(prepared->runs.front(), context) {
-        viewer_.set_refusal([this](std::string_view act, std::string_view entity) {
-            return lesson::refusal_of(player(), viewer_.playhead(), act, entity);
+          screen_(prepared->runs.front(), context) {
+        screen_.viewer().set_rule([this](std::string_view act, std::string_view entity) {
+            return lesson::refusal_of(player(), screen_.playhead(), act, entity);
         });
         start(prepared, step);
         if (context.is_slide) become_slide();
     }
 
     Frame frame(double seconds, scene::Size size, double bar_width) override {
-        viewer_.playhead().advance(seconds);
+        screen_.playhead().advance(seconds);
         controller_->on_moved();
-        if (Reel* beside = viewer_.beside())
-            beside->seek(lesson::position_beside(player(), viewer_.playhead()));
-        Frame frame = viewer_.frame(size, bar_width);
-        if (!chart_.bars.empty() && (!context_.is_slide || viewer_.playhead().at_end())) {
+        if (Reel* beside = screen_.beside())
+            beside->seek(lesson::position_beside(player(), screen_.playhead()));
+        Frame frame = screen_.frame(size, bar_width);
+        if (!chart_.bars.empty() && (!context_.is_slide || screen_.playhead().at_end())) {
             const double scale = size.width < narrow_width ? 0.75 : 1;
             const scene::Look look{
                 *context_.theme, context_.language, {size.width / scale, size.height / scale}};
@@ -61,9 +61,9 @@ public:
         } else if (name == "hint") {
             player().hint();
             on_lesson_changed();
-        } else if (!viewer_.is_aiming() && controller_->point(entity)) {
+        } else if (!screen_.viewer().is_aiming() && controller_->point(entity)) {
             return Json::object();
-        } else if (auto reply = viewer_.command(name, request)) {
+        } else if (auto reply = screen_.command(name, request)) {
             if (name == "look") on_lesson_changed();
             // From the takeaway on, the lesson does not follow the student's runs.
             if (!player().finished()) controller_->on_run_changed();
@@ -78,7 +78,7 @@ public:
 
     Json slide_place() override {
         if (player().target().recording != player().own_target().recording)
-            return place_of(*viewer_.recording(), {});
+            return place_of(*screen_.recording(), {});
         // The slide plays to the result, so it reveals the answer.
         if (lesson::LessonPlayer peeking = player(); round_ == 0 && !peeking.lesson().lab &&
                                                      peeking.phase() == Phase::asking &&
@@ -104,11 +104,11 @@ private:
         if (player().phase() == Phase::going) player().go_on();
         controller_->update();
         const lesson::Stop begin = player().target().begin;
-        viewer_.playhead().seek({begin.event, begin.time});
+        screen_.playhead().seek({begin.event, begin.time});
     }
 
     void play_slide() {
-        Playhead& reel = viewer_.playhead();
+        Playhead& reel = screen_.playhead();
         const lesson::Target target = player().target();
         if (reel.at_end()) reel.seek({target.begin.event, target.begin.time});
         if (reel.at_end()) reel.to_start();  // the step itself has no motion
@@ -184,12 +184,10 @@ private:
                   {"text", text_.empty() ? lesson::text_of_file(one.path).value_or("") : text_}}}};
     }
 
-    Playhead* playhead() override { return &viewer_.playhead(); }
+    Playhead* playhead() override { return &screen_.playhead(); }
 
     void show_run(const Run& run, bool forgets) override {
-        const bool is_elsewhere = viewer_.recording() != run;
-        if (is_elsewhere) viewer_.show(run, viewer_.playhead().time());
-        if (is_elsewhere || forgets) viewer_.forget_actions();
+        if (screen_.recording() != run || forgets) screen_.replace(run);
     }
 
     void add_branch(const Run& run, bool /*is_solution*/) override { show_run(run, true); }
@@ -218,20 +216,20 @@ private:
         if (const auto& views = player().lesson().views_at(player().pictured_step());
             views != views_) {
             views_ = views;
-            viewer_.set_view(view_of(views));
+            screen_.viewer().set_view(view_of(views));
         }
-        viewer_.compare_with(player().target().beside,
+        screen_.compare_with(player().target().beside,
                              lesson::title_of_run(player(), false, language),
                              lesson::title_of_run(player(), true, language));
-        viewer_.set_focus({screen.focus.begin(), screen.focus.end()},
+        screen_.set_focus({screen.focus.begin(), screen.focus.end()},
                           {screen.kept.begin(), screen.kept.end()},
                           screen.phase == Phase::told || screen.phase == Phase::finished);
-        viewer_.set_staging(screen.staging);
-        viewer_.set_future(player().finished() ? Future::shown
+        screen_.viewer().follow(screen.staging);
+        screen_.set_future(player().finished() ? Future::shown
                            : screen.tries      ? Future::faults
                                                : Future::hidden);
         Json& json = news_["lesson"] =
-            lesson_json(screen, {*viewer_.recording(), viewer_.playhead().view()}, context_);
+            lesson_json(screen, {*screen_.recording(), screen_.playhead().view()}, context_);
         const lesson::Lesson* next = library.next(player().lesson().id, catalog_.progress().track);
         if (next != nullptr) json["next"] = {{"id", next->id}, {"title", next->title.in(language)}};
         news_["place"] = place();
@@ -245,7 +243,7 @@ private:
     std::string text_;
     Prepared original_;
     std::unique_ptr<lesson::LessonController> controller_;
-    Viewer viewer_;
+    RunScreen screen_;
     std::string error_;
     std::uint64_t round_ = 0;  // of practice; 0: the lesson itself
     std::optional<std::vector<std::string>> views_;

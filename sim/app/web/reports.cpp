@@ -1,6 +1,6 @@
 #include "sim/app/web/reports.h"
 
-#include "sim/experiment/audit/scan.h"
+#include "sim/experiment/audit/on_screen.h"
 #include "sim/experiment/explain/explanation.h"
 #include "sim/experiment/explain/titles.h"
 #include "sim/experiment/rerun/trial.h"
@@ -73,24 +73,12 @@ Reply audit_files(const Json& request, const Context& context) {
             done, context.say({"Auditing: {} runs so far", "正在审计：已运行 {} 次"}, runs));
         return true;
     };
-    auto units = config_files::resolve_units(files, {.client = request.value("client", "")});
-    if (!units) return std::unexpected(units.error());
-    const auto plan = audit::ScanPlan::make(*std::move(units), options, true);
-    if (!plan) return std::unexpected(plan.error());
-    const audit::Scan scan = plan->run();
+    const auto scan = audit::scan_sources(files, request.value("client", ""), std::move(options));
+    if (!scan) return std::unexpected(scan.error());
     Json replays = Json::array();
-    for (const audit::UnitAudit& one : scan.audits) {
-        const std::string owner =
-            scan.audits.size() == 1
-                ? ""
-                : " (" + (one.topics.empty() ? one.unit : one.topics.front()) + ")";
-        for (const audit::Finding& finding : one.audit.findings)
-            if (!finding.scenario_text.empty() && finding.same_as.empty())
-                replays.push_back({{"name", finding.name() + owner},
-                                   {"check", finding.check},
-                                   {"text", finding.scenario_text}});
-    }
-    return Json{{"html", to_html(scan)}, {"replays", std::move(replays)}};
+    for (const audit::Replay& one : replays_of(*scan))
+        replays.push_back({{"name", one.name}, {"check", one.check}, {"text", one.text}});
+    return Json{{"html", to_html(*scan)}, {"replays", std::move(replays)}};
 }
 
 }  // namespace brokerscope::sim::web

@@ -1,8 +1,8 @@
 #include "sim/app/web/run_page.h"
 
+#include "sim/app/web/document_commands.h"
 #include "sim/app/web/problems_json.h"
 #include "sim/app/web/reports.h"
-#include "sim/app/web/viewer.h"
 #include "sim/scenario/load.h"
 #include "sim/session/stored_run.h"
 #include "sim/teach/playback/tracks_view.h"
@@ -15,27 +15,38 @@ namespace {
 class RunPage final : public Page {
 public:
     RunPage(RecordingPtr recording, Source source, const Context& context)
-        : context_(context), source_(std::move(source)), viewer_(std::move(recording), context) {
-        viewer_.make_counts_buttons();
+        : context_(context),
+          source_(std::move(source)),
+          screen_(std::move(recording), context),
+          document_(screen_, context) {
+        screen_.viewer().set_document(true);
+        if (!source_.text.empty())
+            screen_.branches().set_document(
+                {source_.path, source_.text, screen_.recording()->scenario().variant});
     }
 
-    Viewer& viewer() { return viewer_; }
+    RunScreen& screen() { return screen_; }
 
     void open_first_problem() {
         choose(problems().list().empty() ? std::nullopt : std::optional(0U));
     }
 
+    void open_problem(const std::string& check) {
+        for (std::size_t i = 0; i < problems().list().size(); ++i)
+            if (std::ranges::count(problems().list()[i].checks, check) > 0) return choose(i);
+    }
+
     Frame frame(double seconds, scene::Size size, double bar_width) override {
-        Reel& playhead = viewer_.playhead();
+        Reel& playhead = screen_.playhead();
         playhead.advance(seconds);
-        if (Reel* beside = viewer_.beside())
+        if (Reel* beside = screen_.beside())
             beside->seek(playhead.at_end() ? beside->recording().end() : playhead.time());
         // They take height that a small window or a second stage needs.
         constexpr double roomy = 520;
-        const bool has_tracks = !context_.is_slide && viewer_.beside() == nullptr &&
+        const bool has_tracks = !context_.is_slide && screen_.beside() == nullptr &&
                                 size.width >= narrow_width && size.height >= roomy;
         if (has_tracks) size.height -= TracksView::height;
-        Frame frame = viewer_.frame(size, bar_width);
+        Frame frame = screen_.frame(size, bar_width);
         if (has_tracks)
             frame.panes.push_back(
                 {.at = {0, size.height},
@@ -51,31 +62,36 @@ public:
 
     Reply command(std::string_view name, const Json& request) override {
         if (name == "explain")
-            return explain_run(*viewer_.recording(), variants(), request, context_);
+            return explain_run(*screen_.recording(), variants(), request, context_);
         if (name == "look") {
             problems_.reset();
             tracked_.first.reset();
         }
         if (name == "press" && tracks_view_.press(request.at("entity").get<std::string>(),
-                                                  request.value("across", 0.5), viewer_.playhead()))
+                                                  request.value("across", 0.5), screen_.playhead()))
             return Json::object();
         if (on_problems(name, request)) {
             has_changed_ = true;
             return Json::object();
         }
-        const RecordingPtr before = viewer_.recording();
-        Reply reply = viewer_.command(name, request).value_or(unknown_command(name));
-        if (viewer_.recording() != before) viewer_.compare_with(nullptr, {}, {});
-        has_changed_ |= name == "look" || viewer_.recording() != before;
-        return reply;
+        const RecordingPtr before = screen_.recording();
+        std::optional<Reply> reply = document_.command(name, request);
+        if (!reply) reply = screen_.command(name, request);
+        if (name == "search-open" && screen_.recording() != before) open_first_problem();
+        if (screen_.recording() != before) screen_.compare_with(nullptr, {}, {});
+        has_changed_ |= name == "look" || screen_.recording() != before;
+        return reply.value_or(unknown_command(name));
     }
 
     Json place() override {
-        const Recording& run = *viewer_.recording();
-        const core::Instant time = viewer_.playhead().time();
+        const Recording& run = *screen_.recording();
+        const core::Instant time = screen_.playhead().time();
         // What real clients did is in the trace alone.
         if (run.was_served()) return {{"file", source_.path}};
-        if (source_.text.empty() || viewer_.can_undo()) return place_of(run, time);
+        if (source_.text.empty() || screen_.branches().can_undo())
+            return {{"text", document_.portable_text()},
+                    {"at", time.ns},
+                    {"isChanged", screen_.branches().can_undo()}};
         Json place{{"at", time.ns}};
         if (source_.id.empty())
             place["text"] = source_.text;
@@ -87,7 +103,8 @@ public:
 
 private:
     const RunTracks& tracks() {
-        if (const std::pair wanted(viewer_.recording(), viewer_.zoom()); tracked_ != wanted) {
+        if (const std::pair wanted(screen_.recording(), screen_.viewer().staging().zoom);
+            tracked_ != wanted) {
             tracked_ = wanted;
             tracks_ = tracks_of(*wanted.first, wanted.second, context_.language);
         }
@@ -95,7 +112,7 @@ private:
     }
 
     Problems& problems() {
-        const RecordingPtr& run = viewer_.recording();
+        const RecordingPtr& run = screen_.recording();
         if (problems_ && problems_->recording() == run) return *problems_;
         // A damaged trace has no verdict.
         const bool is_whole = run->file() == nullptr || !run->file()->damage;
@@ -105,14 +122,15 @@ private:
 
     /// False: the command is not the Problems panel's.
     bool on_problems(std::string_view name, const Json& request) {
-        const trace::EventId now = viewer_.playhead().position().event;
+        const trace::EventId now = screen_.playhead().position().event;
         if (name == "press") {
             const std::string entity = request.at("entity");
-            if (entity == "button:cancel" && viewer_.beside() != nullptr && !viewer_.is_aiming()) {
-                viewer_.compare_with(nullptr, {}, {});
+            if (entity == "button:cancel" && screen_.beside() != nullptr &&
+                !screen_.viewer().is_aiming()) {
+                screen_.compare_with(nullptr, {}, {});
                 return true;
             }
-            return !context_.is_slide && !viewer_.is_aiming() &&
+            return !context_.is_slide && !screen_.viewer().is_aiming() &&
                    problems().choose_by(entity, {}, now);
         }
         if (name == "problem") {
@@ -123,7 +141,7 @@ private:
             diagnose_chosen();
         } else if (name == "step") {
             stage_problem();
-            viewer_.playhead().seek(trace::EventId{request.at("event").get<std::uint64_t>()});
+            screen_.playhead().seek(trace::EventId{request.at("event").get<std::uint64_t>()});
         } else if (name == "fix") {
             run_fix(request.value("compares", false));
         } else {
@@ -133,21 +151,20 @@ private:
     }
 
     void stage_problem() {
-        viewer_.set_staging({});  // or the user's own zoom would stay
-        if (problems().chosen()) viewer_.set_staging(problems().staging());
-        viewer_.playhead().set_landmarks(problems().landmarks());
+        screen_.viewer().restage(problems().chosen() ? problems().staging() : stage::Options{});
+        screen_.playhead().set_landmarks(problems().landmarks());
     }
 
     void choose(std::optional<std::size_t> problem, const std::string& record = {}) {
         problems().choose(problem, record);
         stage_problem();
-        if (problem) viewer_.playhead().seek(problems().event());
+        if (problem) screen_.playhead().seek(problems().event());
     }
 
     void diagnose_chosen() {
         const std::optional<std::size_t> chosen = problems().chosen();
         if (!chosen || problems().diagnosis() != nullptr) return;
-        const bool is_there = viewer_.playhead().position().event == problems().event();
+        const bool is_there = screen_.playhead().position().event == problems().event();
         const auto go_on = [&](int done) {
             context_.host.on_progress(-1, context_.say({"Looking for the cause and a fix: rerun {}",
                                                         "正在查找原因和修复：第 {} 次重跑"},
@@ -155,7 +172,7 @@ private:
             return true;
         };
         problems().set_diagnosis(
-            diagnose(*viewer_.recording(), problems().list()[*chosen],
+            diagnose(*screen_.recording(), problems().list()[*chosen],
                      {.variants = variants(), .record = problems().record(), .go_on = go_on}));
         if (is_there) choose(chosen, problems().record());
     }
@@ -165,48 +182,50 @@ private:
         if (diagnosis == nullptr || !diagnosis->fix) return;
         const TestedFix& fix = *diagnosis->fix;
         const RecordingPtr fixed =
-            run_with_fix(*viewer_.recording(), fix, context_.working({"Simulating…", "正在模拟…"}));
+            run_with_fix(*screen_.recording(), fix, context_.working({"Simulating…", "正在模拟…"}));
         const core::Instant start = problems().replay_start();
         std::vector<core::Instant> landmarks = problems().landmarks();
         stage_problem();
-        viewer_.compare_with(compares ? fixed : nullptr, context_.say({"As it is", "原样"}),
+        screen_.compare_with(compares ? fixed : nullptr, context_.say({"As it is", "原样"}),
                              fix.name);
         if (!compares) {
             fixed_ = {fixed, fix.result};
-            viewer_.branch(fixed, start);
+            const std::optional<RunDocument> whole = document_.whole();
+            screen_.rewrite(
+                fixed,
+                whole ? with_fix(*whole, fix.settings, *fixed) : RunDocument{.text = fixed->save()},
+                fix.name);
         }
-        viewer_.playhead().seek(start);
-        viewer_.playhead().set_landmarks(std::move(landmarks));
-        viewer_.playhead().play();
+        screen_.playhead().seek(start);
+        screen_.playhead().set_landmarks(std::move(landmarks));
+        screen_.playhead().play();
     }
 
-    /// The other forms of the file. They say nothing about a run with the user's actions.
-    std::vector<scenario::Scenario> variants() const {
-        const scenario::Scenario& story = viewer_.recording()->scenario();
-        std::vector<scenario::Scenario> others;
-        if (source_.text.empty() || viewer_.can_undo()) return others;
-        const auto add = [&](const std::string& name) {
-            if (name == story.variant) return;
-            if (auto other = scenario::load(source_.text, source_.path, {.variant = name}))
-                others.push_back(std::move(*other));
-        };
-        add("");
-        for (const scenario::VariantInfo& variant : story.variants) add(variant.name);
-        return others;
+    std::vector<scenario::Scenario> variants() {
+        const auto& document = screen_.branches().current().document;
+        if (document == nullptr) return {};
+        return other_variants(*document, *screen_.recording());
     }
 
     Json description() {
-        const Recording& run = *viewer_.recording();
+        const Recording& run = *screen_.recording();
         const scenario::Scenario& story = run.scenario();
         const std::string& language = context_.language;
         Json variants = Json::array();
-        if (!source_.text.empty() && !viewer_.can_undo())
+        if (!source_.text.empty() && !screen_.branches().can_undo())
             for (const scenario::VariantInfo& one : story.variants)
                 variants.push_back({{"id", one.name}, {"title", one.title.in(language)}});
         Json listed = problems_json(problems(), language);
-        if (fixed_.first == viewer_.recording()) listed["applied"] = fixed_.second;
+        if (fixed_.first == screen_.recording()) listed["applied"] = fixed_.second;
+        const auto& document = screen_.branches().current().document;
         return {{"problems", std::move(listed)},
-                {"isComparing", viewer_.beside() != nullptr},
+                {"text", document != nullptr ? Json(document->text) : Json()},
+                {"isChanged", screen_.branches().can_undo()},
+                {"isSandbox", story.id == "sandbox"},
+                {"canRerun", !run.was_served()},
+                {"guarantee", usual_guarantee(story)},
+                {"guarantees", searched_guarantees},
+                {"isComparing", screen_.beside() != nullptr},
                 {"title", story.title.by_language.empty() ? story.id : story.title.in(language)},
                 {"summary", story.summary.in(language)},
                 {"variant", story.variant},
@@ -219,7 +238,8 @@ private:
 
     const Context& context_;
     Source source_;
-    Viewer viewer_;
+    RunScreen screen_;
+    DocumentCommands document_;
     std::optional<Problems> problems_;
     std::pair<RecordingPtr, std::string> tracked_;  // the run and the zoom that `tracks_` is for
     RunTracks tracks_;
@@ -232,16 +252,23 @@ private:
 
 Result<std::unique_ptr<Page>> open_run(const Source& source, const Json& place,
                                        const Context& context) {
-    auto story = scenario::load(source.text, source.path, {.variant = place.value("variant", "")});
+    const std::optional<Continuation> from = parse_continuation(source.text);
+    Source own = source;
+    if (from) own.text = from->text;
+    auto story = scenario::load(own.text, own.path, {.variant = place.value("variant", "")});
     if (!story) return std::unexpected(message_of(story.error(), context));
     RecordingPtr made =
         Recording::make(std::move(*story), {}, context.working({"Simulating…", "正在模拟…"}));
     if (!made->complaint().empty()) return std::unexpected(made->complaint());
-    auto page = std::make_unique<RunPage>(std::move(made), source, context);
-    if (const core::Instant at{place.value("at", std::int64_t{0})}; at.ns > 0 || context.is_slide)
-        page->viewer().playhead().seek(at);
+    auto page = std::make_unique<RunPage>(std::move(made), own, context);
+    if (from)
+        page->screen().viewer().resume(page->screen().playhead(), *from);
+    else if (const core::Instant at{place.value("at", std::int64_t{0})};
+             at.ns > 0 || context.is_slide)
+        page->screen().playhead().seek(at);
     else
         page->open_first_problem();
+    if (place.contains("check")) page->open_problem(place.at("check"));
     return page;
 }
 

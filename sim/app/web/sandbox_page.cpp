@@ -1,6 +1,5 @@
 #include "sim/app/web/sandbox_page.h"
 
-#include "sim/teach/sandbox/continued/continued_screen.h"
 #include "sim/teach/sandbox/model/saved_sandbox.h"
 #include "sim/teach/sandbox/model/script_json.h"
 #include "sim/teach/sandbox/screen/screen.h"
@@ -17,28 +16,22 @@ public:
 
     sandbox::Screen& built() { return built_; }
 
-    Result<void> continue_from(const sandbox::Continuation& from) {
-        auto run = record(from);
-        if (!run) return std::unexpected(run.error());
-        continued_ = std::make_unique<sandbox::ContinuedScreen>(from, *std::move(run));
-        return {};
-    }
-
     Frame frame(double seconds, scene::Size size, double /*bar_width*/) override {
-        screen().set_preferences(
+        built_.set_preferences(
             {.reduces_motion = context_.reduces_motion, .is_slide = context_.is_slide});
-        screen().advance(seconds);
-        Frame frame{.is_moving = screen().status().is_moving};
+        built_.advance(seconds);
+        Frame frame{.is_moving = built_.status().is_moving};
         frame.panes.push_back(
             {.list = size.width < narrow_width && !context_.is_slide
-                         ? screen().draw_upright(*context_.theme, context_.language, size.width)
-                         : screen().draw(*context_.theme, context_.language, size)});
-        frame.state["isAiming"] = screen().status().is_aiming;
+                         ? built_.draw_upright(*context_.theme, context_.language, size.width)
+                         : built_.draw(*context_.theme, context_.language, size)});
+        frame.state["isAiming"] = built_.status().is_aiming;
         return frame;
     }
 
     Reply command(std::string_view name, const Json& request) override {
         if (name == "press") return press(request.at("entity"), request.value("across", 0.5));
+        if (name == "document") return as_document({{"opens", "edit"}});
         if (name == "enter" && asks_for_value_)
             built_.set_value(request.at("text"));
         else if (name == "enter")
@@ -49,10 +42,6 @@ public:
     }
 
     Json place() override {
-        if (continued_)
-            return {{"text", continued_->saved_text()},
-                    {"continues", continued_->title(context_.language)},
-                    {"revision", fmt::to_string(continued_->playhead().recording().hash())}};
         const sandbox::Sandbox& model = built_.sandbox();
         return {{"sandbox", sandbox::script_text(model.script())},
                 {"at", model.now().ns},
@@ -61,21 +50,12 @@ public:
     }
 
 private:
-    sandbox::HostedScreen& screen() {
-        if (continued_) return *continued_;
-        return built_;
-    }
-
-    sandbox::Recorded record(const sandbox::Continuation& wanted) const {
-        return sandbox::record(wanted, context_.working({"Simulating…", "正在模拟…"}));
-    }
-
     Json press(const std::string& entity, double across) {
-        const sandbox::Request request = screen().press(entity, across);
+        const sandbox::Request request = built_.press(entity, across);
         asks_for_value_ = request == sandbox::Request::ask_for_value;
         switch (request) {
             case sandbox::Request::save:
-                return {{"download", {{"name", "sandbox.yaml"}, {"text", screen().saved_text()}}}};
+                return {{"download", {{"name", "sandbox.yaml"}, {"text", built_.saved_text()}}}};
             case sandbox::Request::ask_for_key:
                 return {
                     {"ask",
@@ -89,11 +69,15 @@ private:
                                          "你发送的消息的值（留空则使用数字）："})},
                           {"text", built_.state().value}}}};
             case sandbox::Request::explain: explain(); break;
-            case sandbox::Request::open_trace: return trace_place();
+            case sandbox::Request::list_problems: {
+                Json reply = as_document(Json::object());
+                reply["go"]["check"] = built_.focus().value_or(sandbox::Focus{}).check;
+                return reply;
+            }
             case sandbox::Request::search: search(); break;
             case sandbox::Request::choose: return menu();
-            case sandbox::Request::rerun: continued_->show_run(record(continued_->wanted())); break;
-            case sandbox::Request::close: return {{"isDiscarded", true}};
+            case sandbox::Request::list_faults:
+                return as_document({{"actionsOf", "node:" + built_.menu(context_.language).title}});
             case sandbox::Request::stop_work:
             case sandbox::Request::none: break;
         }
@@ -103,25 +87,24 @@ private:
     void explain() {
         const auto go_on =
             context_.working({"Rerunning to find the cause…", "正在重跑以查明原因…"});
-        screen().show_story(
-            sandbox::story_of(screen().scenario_text(), screen().focus().value_or(sandbox::Focus{}),
+        built_.show_story(
+            sandbox::story_of(built_.scenario_text(), built_.focus().value_or(sandbox::Focus{}),
                               context_.language, go_on),
             context_.language);
     }
 
     Json menu() {
-        const sandbox::Menu offered = screen().menu(context_.language);
+        const sandbox::Menu offered = built_.menu(context_.language);
         Json entries = Json::array();
         for (const auto& [entity, text] : offered.entries)
             entries.push_back({{"text", text}, {"request", {{"do", "press"}, {"entity", entity}}}});
         return {{"choose", {{"title", offered.title}, {"entries", std::move(entries)}}}};
     }
 
-    Json trace_place() {
-        const sandbox::Focus focus = screen().focus().value_or(sandbox::Focus{});
-        return {{"go", {{"text", screen().scenario_text()}, {"at", focus.time.ns}}},
-                {"explain", focus.check.empty() ? Json{{"record", focus.record}}
-                                                : Json{{"check", focus.check}}}};
+    /// The run so far, as a recording with all its tools.
+    Json as_document(Json reply) {
+        reply["go"] = {{"text", built_.scenario_text()}, {"at", built_.status().now.ns}};
+        return reply;
     }
 
     void search() {
@@ -138,7 +121,6 @@ private:
 
     const Context& context_;
     sandbox::Screen built_;
-    std::unique_ptr<sandbox::ContinuedScreen> continued_;  ///< shown in its place
     bool asks_for_value_ = false;  ///< else the text that is entered is the key
 };
 
@@ -169,13 +151,6 @@ Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& con
             context.say({"This sandbox link is damaged, or exceeds the sandbox's limits.",
                          "沙盒链接已损坏，或超出了沙盒的限制。"}));
     page->built().open(std::move(*script), now, live);
-    return page;
-}
-
-Result<std::unique_ptr<Page>> open_continuation(const sandbox::Continuation& from,
-                                                const Context& context) {
-    auto page = std::make_unique<SandboxPage>(context);
-    if (const auto done = page->continue_from(from); !done) return std::unexpected(done.error());
     return page;
 }
 

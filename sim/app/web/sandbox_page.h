@@ -3,7 +3,6 @@
 // requests.
 
 #include "sim/app/web/page.h"
-#include "sim/teach/sandbox/continued/continuation.h"
 
 #include <memory>
 
@@ -13,8 +12,5 @@ namespace brokerscope::sim::web {
 Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& context);
 /// Null: this text is not a saved sandbox.
 std::unique_ptr<Page> open_saved_sandbox(std::string_view file, const Context& context);
-
-Result<std::unique_ptr<Page>> open_continuation(const sandbox::Continuation& from,
-                                                const Context& context);
 
 }  // namespace brokerscope::sim::web

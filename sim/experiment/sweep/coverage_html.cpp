@@ -2,13 +2,11 @@
 
 #include "core/base/printable.h"
 #include "sim/experiment/sweep/search_coverage.h"
-#include "sim/experiment/sweep/step_kinds.h"
 #include "sim/scenario/speech.h"
 #include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <set>
 
 namespace brokerscope::sim {
@@ -38,119 +36,51 @@ td { text-align: center; white-space: nowrap; padding: .2rem .6rem; border-radiu
 li:target { outline: 2px solid var(--fail); }
 )css";
 
-struct CoverageColumn {
-    std::string_view faults;
-    Bilingual title;
-};
-constexpr auto coverage_columns = std::to_array<CoverageColumn>({
-    {"crash", {"Crash", "宕机"}},
-    {"power-off", {"Power off", "断电"}},
-    {"isolate", {"Isolate", "隔离"}},
-    {"pause", {"Pause", "暂停"}},
-    {"drop", {"Drop or delay", "丢弃或延迟"}},
-    {"error", {"Error", "错误响应"}},
-    {"move", {"Move", "迁移"}},
-    {"storms", {"Storms", "故障风暴"}},
-});
-
 std::string page_text(std::string_view text) { return junit_text(core::printable(text)); }
 
-class CoverageTable {
-public:
-    CoverageTable(const ScenarioTally& tally, std::size_t number, const Speech& say)
-        : tally_(tally), cells_(tally.coverage.tried.cells), number_(number), say_(say) {
-        for (const CoverageColumn& column : coverage_columns)
-            if (std::ranges::any_of(
-                    cells_, [&](const auto& one) { return one.first.faults == column.faults; }))
-                columns_.push_back(column);
-    }
-
-    std::string html() && {
-        std::string text =
-            fmt::format("<h1>{}: {}</h1>\n", page_text(tally_.name), to_string(tally_.verdict()));
-        for (const auto& [what, finding] : tally_.findings) {
-            replays_.insert(finding.seeds.front());
+std::string table_html(const CoverageTable& table, std::size_t number,
+                       std::set<std::uint64_t>& replays) {
+    std::string text = R"(<div class="table"><table><thead><tr><td></td>)";
+    for (const std::string& column : table.columns)
+        text += fmt::format(R"(<th scope="col">{}</th>)", column);
+    text += "</tr></thead>\n<tbody>\n";
+    for (const CoverageTable::Row& row : table.rows) {
+        text += fmt::format(R"(<tr><th scope="row">{}</th>)", page_text(row.title));
+        for (const auto& [words, runs] : row.cells) {
+            if (runs.failed > 0) replays.insert(runs.first_failed);
             text +=
-                fmt::format(R"(<p><a href="#seed-{}-{}">{}</a>: {}</p>)", number_,
+                runs.failed > 0
+                    ? fmt::format(R"(<td class="fail"><a href="#seed-{}-{}">{}</a></td>)", number,
+                                  runs.first_failed, words)
+                    : fmt::format("<td{}>{}</td>", runs.runs > 0 ? R"( class="pass")" : "", words);
+        }
+        text += "</tr>\n";
+    }
+    return text + "</tbody></table></div>\n";
+}
+
+std::string search_html(const ScenarioTally& tally, std::size_t number, const Speech& say) {
+    std::set<std::uint64_t> replays;
+    std::string text =
+        fmt::format("<h1>{}: {}</h1>\n", page_text(tally.name), to_string(tally.verdict()));
+    for (const auto& [what, finding] : tally.findings) {
+        replays.insert(finding.seeds.front());
+        text += fmt::format(R"(<p><a href="#seed-{}-{}">{}</a>: {}</p>)", number,
                             finding.seeds.front(), page_text(what), page_text(finding.example)) +
                 "\n";
-        }
-        for (const std::string& sentence : coverage_sentences(tally_, say_.language()))
-            text += fmt::format("<p>{}</p>\n", page_text(sentence));
-        text += fmt::format(
-            "<p>{}</p>\n",
-            say_("An aimed run counts at its last fault. A storm counts at every step where it had "
-                 "a fault.",
-                 "定向运行计入其最后一个故障所在的位置。故障风暴计入它注入过故障的每个步骤。"));
-        text += R"(<div class="table"><table><thead><tr><td></td>)";
-        for (const CoverageColumn& column : columns_)
-            text += fmt::format(R"(<th scope="col">{}</th>)", column.title.in(say_.language()));
-        text += "</tr></thead>\n<tbody>\n";
-        for (const CoverageCell& row : rows()) text += row_html(row);
-        text += "</tbody></table></div>\n";
-        if (replays_.empty()) return text;
-        text += fmt::format("<h2>{}</h2>\n<ul>\n", say_("Replay a failure", "重现失败"));
-        for (const std::uint64_t seed : replays_)
-            text += fmt::format(R"(<li id="seed-{}-{}"><code>{}</code></li>)", number_, seed,
-                                page_text(tally_.replay_of(seed))) +
-                    "\n";
-        return text + "</ul>\n";
     }
-
-private:
-    /// By topic and client, and then in the order of a record's way.
-    std::vector<CoverageCell> rows() const {
-        std::vector<CoverageCell> all;
-        for (const auto& [cell, runs] : cells_)
-            if (const CoverageCell row{cell.topic, cell.client, cell.step};
-                all.empty() || all.back() != row)
-                all.push_back(row);
-        std::ranges::stable_sort(all, {}, [](const CoverageCell& row) {
-            std::size_t kind = 0;
-            while (kind < kinds_of_step.size() && !kinds_of_step[kind].has(row.step)) ++kind;
-            return std::tuple(
-                row.topic.empty(), row.topic.empty() && row.client.empty(), row.topic,
-                row.topic.empty() ? row.client : "", kind,
-                kind == kinds_of_step.size() ? 0 : kinds_of_step[kind].steps.find(row.step));
-        });
-        return all;
-    }
-
-    std::string row_html(CoverageCell cell) {
-        std::string label = cell.topic.empty() || cell.client.empty()
-                                ? cell.topic + cell.client
-                                : fmt::format("{}, {}", cell.topic, cell.client);
-        if (label.empty()) label = say_("cluster", "集群");
-        std::string step =
-            cell.step.empty() ? std::string(say_("at a random time", "随机时刻")) : cell.step;
-        std::string text =
-            fmt::format(R"(<tr><th scope="row">{}: {}</th>)", page_text(label), page_text(step));
-        for (const CoverageColumn& column : columns_) {
-            cell.faults = column.faults;
-            const auto found = cells_.find(cell);
-            if (found == cells_.end()) {
-                text += "<td>–</td>";
-            } else if (const CellRuns& own = found->second; own.failed == 0) {
-                text += fmt::format(R"(<td class="pass">{}</td>)",
-                                    say_.fill("{} pass", "{} 次通过", own.runs));
-            } else {
-                replays_.insert(own.first_failed);
-                text += fmt::format(
-                    R"(<td class="fail"><a href="#seed-{}-{}">{}</a></td>)", number_,
-                    own.first_failed,
-                    say_.fill("{0} of {1} fail", "{1} 次中 {0} 次失败", own.failed, own.runs));
-            }
-        }
-        return text + "</tr>\n";
-    }
-
-    const ScenarioTally& tally_;
-    const std::map<CoverageCell, CellRuns>& cells_;
-    std::size_t number_;
-    const Speech& say_;
-    std::vector<CoverageColumn> columns_;
-    std::set<std::uint64_t> replays_;
-};
+    for (const std::string& sentence : coverage_sentences(tally, say.language()))
+        text += fmt::format("<p>{}</p>\n", page_text(sentence));
+    const CoverageTable table = coverage_table(tally.coverage.tried, say.language());
+    text += fmt::format("<p>{}</p>\n", table.note) + table_html(table, number, replays);
+    if (replays.empty()) return text;
+    text += fmt::format("<h2>{}</h2>\n<ul>\n", say("Replay a failure", "重现失败"));
+    for (const std::uint64_t seed : replays)
+        text += fmt::format(R"(<li id="seed-{}-{}"><code>{}</code></li>)", number, seed,
+                            page_text(tally.replay_of(seed))) +
+                "\n";
+    return text + "</ul>\n";
+}
 
 }  // namespace
 
@@ -165,7 +95,7 @@ std::string to_html(const Tally& tally, std::string_view language) {
                     say("en", "zh"), say("Fault search", "故障搜索"), coverage_style);
     for (std::size_t i = 0; i < tally.scenarios.size(); ++i)
         if (!tally.scenarios[i].search.models.empty())
-            text += CoverageTable(tally.scenarios[i], i + 1, say).html();
+            text += search_html(tally.scenarios[i], i + 1, say);
     return text + "</body></html>\n";
 }
 

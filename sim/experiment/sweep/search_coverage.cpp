@@ -1,5 +1,6 @@
 #include "sim/experiment/sweep/search_coverage.h"
 
+#include "sim/experiment/sweep/step_kinds.h"
 #include "sim/scenario/speech.h"
 
 #include <fmt/format.h>
@@ -50,7 +51,76 @@ std::string storm_sentence(const ScenarioTally& tally, const Speech& say) {
     return text += say(".", "。");
 }
 
+struct CoverageColumn {
+    std::string_view faults;
+    Bilingual title;
+};
+constexpr auto coverage_columns = std::to_array<CoverageColumn>({
+    {"crash", {"Crash", "宕机"}},
+    {"power-off", {"Power off", "断电"}},
+    {"isolate", {"Isolate", "隔离"}},
+    {"pause", {"Pause", "暂停"}},
+    {"drop", {"Drop or delay", "丢弃或延迟"}},
+    {"error", {"Error", "错误响应"}},
+    {"move", {"Move", "迁移"}},
+    {"storms", {"Storms", "故障风暴"}},
+});
+
+std::vector<CoverageCell> coverage_rows(const FaultsTried& tried) {
+    std::vector<CoverageCell> all;
+    for (const auto& [cell, runs] : tried.cells)
+        if (const CoverageCell row{cell.topic, cell.client, cell.step};
+            all.empty() || all.back() != row)
+            all.push_back(row);
+    std::ranges::stable_sort(all, {}, [](const CoverageCell& row) {
+        std::size_t kind = 0;
+        while (kind < kinds_of_step.size() && !kinds_of_step[kind].has(row.step)) ++kind;
+        return std::tuple(
+            row.topic.empty(), row.topic.empty() && row.client.empty(), row.topic,
+            row.topic.empty() ? row.client : "", kind,
+            kind == kinds_of_step.size() ? 0 : kinds_of_step[kind].steps.find(row.step));
+    });
+    return all;
+}
+
 }  // namespace
+
+CoverageTable coverage_table(const FaultsTried& tried, std::string_view language) {
+    const Speech say(language);
+    CoverageTable table{
+        .note = std::string(
+            say("An aimed run counts at its last fault. A storm counts at every step "
+                "where it had a fault.",
+                "定向运行计入其最后一个故障所在的位置。故障风暴计入它注入过故障的每个步骤。"))};
+    std::vector<std::string_view> sorts;
+    for (const CoverageColumn& column : coverage_columns) {
+        const auto is_in_it = [&](const auto& one) { return one.first.faults == column.faults; };
+        if (std::ranges::none_of(tried.cells, is_in_it)) continue;
+        sorts.push_back(column.faults);
+        table.columns.emplace_back(column.title.in(language));
+    }
+    for (CoverageCell cell : coverage_rows(tried)) {
+        std::string label = cell.topic.empty() || cell.client.empty()
+                                ? cell.topic + cell.client
+                                : fmt::format("{}, {}", cell.topic, cell.client);
+        if (label.empty()) label = say("cluster", "集群");
+        CoverageTable::Row& row = table.rows.emplace_back();
+        row.title = fmt::format(
+            "{}: {}", label, cell.step.empty() ? say("at a random time", "随机时刻") : cell.step);
+        for (const std::string_view sort : sorts) {
+            cell.faults = sort;
+            const auto found = tried.cells.find(cell);
+            const CellRuns own = found == tried.cells.end() ? CellRuns{} : found->second;
+            row.cells.push_back(
+                {own.runs == 0 ? "–"
+                 : own.failed == 0
+                     ? say.fill("{} pass", "{} 次通过", own.runs)
+                     : say.fill("{0} of {1} fail", "{1} 次中 {0} 次失败", own.failed, own.runs),
+                 own});
+        }
+    }
+    return table;
+}
 
 std::vector<std::string> never_tried(const FaultsTried& tried, std::string_view language) {
     struct Sort {

@@ -100,6 +100,13 @@ struct History {
     Series<trace::Name, Row> rows;                            ///< by table
     Series<std::pair<trace::Name, trace::Name>, Call> calls;  ///< by caller and service
 
+    /// A member of a classic group waits from its JoinGroup request until its next heartbeat.
+    enum class Join : std::uint8_t { none, waiting };
+    Series<trace::Name, trace::GroupRebalancing> rebalances;  ///< by group
+    /// By group: the client that holds the partition; empty while none does.
+    Series<std::pair<trace::Name, trace::Partition>, trace::Name> owners;
+    Series<trace::Name, Join> joins;  ///< by client
+
     Series<trace::Name, trace::TxnChanged> transactions;  ///< by transactional ID
     Series<trace::Name, trace::VoteCast> votes;           ///< granted, by voter; no pre-votes
     Series<trace::Name, MetadataBatch> metadata;          ///< by controller

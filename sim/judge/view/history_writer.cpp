@@ -12,7 +12,33 @@ std::string reader_name(const scenario::Client& client) {
 void HistoryWriter::apply(const trace::Event& event, const ClusterView& view) {
     note_send(event, view);
     note_work(event, view);
+    note_group(event, view);
     note_control(event);
+}
+
+void HistoryWriter::note_group(const trace::Event& event, const ClusterView& view) {
+    const trace::Payload& fact = event.payload;
+    if (const auto* start = std::get_if<trace::GroupRebalancing>(&fact)) {
+        history_.rebalances.add(start->group, event, *start);
+    } else if (const auto* taken = std::get_if<trace::PartitionAcquired>(&fact)) {
+        history_.owners.set({taken->group, taken->partition}, event, event.node);
+    } else if (const auto* given = std::get_if<trace::PartitionRevoked>(&fact)) {
+        if (history_.owners.value_or({given->group, given->partition}, event.id, {}) == event.node)
+            history_.owners.set({given->group, given->partition}, event, {});
+    } else if (const auto* sent = std::get_if<trace::MessageSent>(&fact)) {
+        if (sent->kind == trace::Kind::request &&
+            (sent->api == core::ApiKey::join_group || sent->api == core::ApiKey::heartbeat))
+            history_.joins.set(event.node, event,
+                               sent->api == core::ApiKey::join_group ? History::Join::waiting
+                                                                     : History::Join::none);
+    } else if (std::holds_alternative<trace::NodeCrashed>(fact) ||
+               std::holds_alternative<trace::NodeStopped>(fact)) {
+        history_.joins.set(event.node, event, History::Join::none);
+        for (const GroupView& group : view.groups())
+            for (const GroupPartitionView& one : group.partitions)
+                if (one.held_by == event.node)
+                    history_.owners.set({group.group, one.partition}, event, {});
+    }
 }
 
 void HistoryWriter::note_control(const trace::Event& event) {

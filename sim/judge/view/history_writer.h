@@ -43,6 +43,7 @@ private:
 
     void note_send(const trace::Event& event, const ClusterView& view);
     void note_work(const trace::Event& event, const ClusterView& view);
+    void note_group(const trace::Event& event, const ClusterView& view);
     void note_control(const trace::Event& event);
 
     const scenario::Scenario& scenario_;

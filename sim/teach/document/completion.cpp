@@ -4,6 +4,7 @@
 #include "sim/scenario/event_fields.h"
 #include "sim/scenario/shape.h"
 #include "sim/scenario/validate.h"
+#include "sim/teach/document/setting_meanings.h"
 
 #include <algorithm>
 #include <ranges>
@@ -98,7 +99,8 @@ private:
     std::size_t indentation_ = 0;
 };
 
-void add_keys(const Shape& shape, std::vector<Completions::Choice>& choices) {
+void add_keys(const Shape& shape, std::string_view language,
+              std::vector<Completions::Choice>& choices) {
     for (const scenario::Key& key : shape.keys)
         if (!key.pending)
             choices.push_back({std::string(key.name) + ": ",
@@ -108,7 +110,7 @@ void add_keys(const Shape& shape, std::vector<Completions::Choice>& choices) {
         for (const core::ConfigKey& key : core::config_table(*role))
             if (key.modelled)
                 choices.push_back({std::string(key.name) + ": ",
-                                   "a " + std::string(to_string(*role)) + " setting",
+                                   meaning_of(*role, key.name, language),
                                    std::string(key.default_text)});
     if (shape.names == scenario::Names::event || shape.names == scenario::Names::maybe_event)
         for (const std::string_view kind : scenario::event_kind_names())
@@ -129,7 +131,7 @@ void add_values(const Shape* shape, const core::ConfigKey* setting,
 
 }  // namespace
 
-Completions completions_after(std::string_view before) {
+Completions completions_after(std::string_view before, std::string_view language) {
     const CursorPath path(before);
     if (path.is_in_text || !before.ends_with(path.word)) return {};
     const Shape* shape = &scenario::scenario_shape;
@@ -147,7 +149,7 @@ Completions completions_after(std::string_view before) {
     if (!path.expects_key)
         add_values(shape, setting, found.choices);
     else if (shape != nullptr)
-        add_keys(shape->takes_map() || shape->item == nullptr ? *shape : *shape->item,
+        add_keys(shape->takes_map() || shape->item == nullptr ? *shape : *shape->item, language,
                  found.choices);
     std::erase_if(found.choices, [&](const Completions::Choice& one) {
         return !one.text.contains(path.word) || one.text == path.word;

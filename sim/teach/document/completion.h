@@ -20,6 +20,6 @@ struct Completions {
 };
 
 /// `before` is the text up to the cursor.
-Completions completions_after(std::string_view before);
+Completions completions_after(std::string_view before, std::string_view language = "en");
 
 }  // namespace brokerscope::sim

@@ -120,6 +120,26 @@ RunDocument with_fix(const RunDocument& document, const std::vector<std::string>
     return {.text = fixed.save()};
 }
 
+std::expected<RunDocument, std::string> with_setting(const RunDocument& document,
+                                                     const std::string& setting) {
+    const auto wanted = scenario::load(document.text, document.name(),
+                                       {.variant = document.variant, .sets = {setting}});
+    if (!wanted) return std::unexpected(wanted.error().list().front().message);
+    RunDocument changed = document;
+    changed.text = with_setting_in_text(document.text, setting).value_or(document.text);
+    if (const auto own = load_text(changed); own && to_yaml(*own) == to_yaml(*wanted))
+        return changed;
+    return RunDocument{.text = to_yaml(*wanted), .actions = document.actions};
+}
+
+std::string portable_text(const RunDocument* document, const Recording& run) {
+    // Lessons are about the run without the actions.
+    const bool is_plain = document != nullptr && !document->text.contains("\nlesson") &&
+                          !document->text.contains("include");
+    const auto text = is_plain ? saved_text(*document, run, document->name()) : std::nullopt;
+    return text ? *text : run.save();
+}
+
 std::optional<std::string> saved_text(const RunDocument& document, const Recording& run,
                                       const std::string& path) {
     const auto own = load_text(document);

@@ -41,6 +41,14 @@ std::expected<scenario::Scenario, std::vector<DocumentError>> load(const RunDocu
 RunDocument with_fix(const RunDocument& document, const std::vector<std::string>& settings,
                      const Recording& fixed);
 
+/// The same with one `PATH=VALUE`, or why the scenario cannot have it.
+std::expected<RunDocument, std::string> with_setting(const RunDocument& document,
+                                                     const std::string& setting);
+
+/// For a link or a download: `saved_text` if that needs no other file, or else the normalized
+/// text. `document` may be null.
+std::string portable_text(const RunDocument* document, const Recording& run);
+
 /// The text, with the actions among its faults, so that at `path` it gives the trace of `run`.
 /// Nothing if only the normalized text does.
 std::optional<std::string> saved_text(const RunDocument& document, const Recording& run,

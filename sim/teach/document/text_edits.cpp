@@ -29,16 +29,6 @@ bool is_same_tree(const Node& a, const Node& b) {
            });
 }
 
-std::string on_one_line(const Node& node) {
-    if (node.kind == Node::Kind::null) return "null";
-    if (node.kind == Node::Kind::scalar) return scenario::yaml_scalar(node.scalar);
-    scenario::FlowMap map;
-    for (const Entry& entry : node.entries) map.add(entry.key, on_one_line(entry.value));
-    std::vector<std::string> items;
-    std::ranges::transform(node.items, std::back_inserter(items), on_one_line);
-    return node.kind == Node::Kind::map ? map.text() : scenario::flow_list(items);
-}
-
 const Node* child_named(const Node& node, const std::string& part) {
     if (node.kind == Node::Kind::map) return node.find(part);
     const std::int64_t index = scenario::parse_integer(part).value_or(-1);
@@ -180,6 +170,16 @@ std::optional<std::string> if_it_reads_as(std::optional<std::string> text, const
 }
 
 }  // namespace
+
+std::string on_one_line(const Node& node) {
+    if (node.kind == Node::Kind::null) return "null";
+    if (node.kind == Node::Kind::scalar) return scenario::yaml_scalar(node.scalar);
+    scenario::FlowMap map;
+    for (const Entry& entry : node.entries) map.add(entry.key, on_one_line(entry.value));
+    std::vector<std::string> items;
+    std::ranges::transform(node.items, std::back_inserter(items), on_one_line);
+    return node.kind == Node::Kind::map ? map.text() : scenario::flow_list(items);
+}
 
 std::optional<std::string> with_setting_in_text(const std::string& text, std::string_view setting) {
     scenario::Diagnostics ignored({"", ""});

@@ -6,6 +6,8 @@
 // here, such as a value that other places share through an anchor, gives nothing, and never a wrong
 // text.
 
+#include "sim/scenario/document.h"
+
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,5 +19,8 @@ std::optional<std::string> with_setting_in_text(const std::string& text, std::st
 
 /// `entry` becomes the last of `faults`. It is YAML on one line.
 std::optional<std::string> with_fault_in_text(const std::string& text, std::string_view entry);
+
+/// As YAML.
+std::string on_one_line(const scenario::Node& node);
 
 }  // namespace brokerscope::sim

@@ -40,7 +40,12 @@ bool is_activity(const trace::Event& event) {
            !std::holds_alternative<trace::HwAdvanced>(event.payload);
 }
 
-RunMarks::RunMarks(const Recording& recording, std::string_view language) {
+bool is_open_ended(const scenario::Scenario& story) {
+    return story.until && story.until->kind == trace::kind_index("audit.ended");
+}
+
+RunMarks::RunMarks(const Recording& recording, std::string_view language)
+    : is_open_ended_(is_open_ended(recording.scenario())) {
     TraceReader reader(recording.store());
     bool is_audited = false;
     std::string_view by_role;  // the action of `last_fault`
@@ -49,6 +54,9 @@ RunMarks::RunMarks(const Recording& recording, std::string_view language) {
         const trace::Event& event = reader.at(place);
         if (const auto kind = scene::mark_of(event, recording.names()))
             entries_.push_back(timeline_mark(event, *kind, recording, language));
+        if (const auto* start = std::get_if<trace::GroupRebalancing>(&event.payload))
+            if (const auto mark = scene::rebalance_mark(*start, event.time, language))
+                entries_.emplace_back(*mark).event = event.id;
         // A fault may name a role, such as `leader(orders/0)`, but its label names the node.
         if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload);
             fired != nullptr && recording.names().text(fired->target).contains('(')) {
@@ -92,7 +100,7 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
     scene::TimelineState state{
         .start = playhead.start(), .horizon = seen, .cursor = playhead.time()};
     if (future == Future::shown) state.horizon = playhead.recording().end();
-    if (future == Future::faults) {
+    if (future == Future::faults || (future == Future::shown && is_open_ended_)) {
         const core::Instant active{last_activity_.ns + last_activity_.ns / 10};
         const bool omits_end =
             active.ns > 0 && last_activity_.ns <= end_.ns / 2 && state.cursor <= active;
@@ -105,8 +113,8 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
     for (const scene::TimelineMark& mark : entries_) {
         const bool is_planned =
             mark.kind == scene::MarkKind::fault || mark.kind == scene::MarkKind::change;
-        if (future == Future::shown || mark.time < seen || is_past(mark.event) ||
-            (future == Future::faults && is_planned))
+        if ((future == Future::shown && mark.time <= state.horizon) || mark.time < seen ||
+            is_past(mark.event) || (future == Future::faults && is_planned))
             state.marks.push_back(mark);
     }
     return state;

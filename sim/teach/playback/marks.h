@@ -25,7 +25,11 @@ private:
     std::vector<scene::TimelineMark> entries_;
     core::Instant end_;  // before the audit
     core::Instant last_activity_;
+    bool is_open_ended_;
 };
+
+/// Whether its main phase lasts for its whole duration, so that the user can go on acting.
+bool is_open_ended(const scenario::Scenario& story);
 
 /// Whether it is more than the routine of an idle cluster.
 bool is_activity(const trace::Event& event);

@@ -145,7 +145,8 @@ private:
 
 RunTracks tracks_of(const Recording& recording, std::string partition, std::string_view language) {
     const std::vector<scenario::Topic>& topics = recording.scenario().cluster.topics;
-    if (partition.empty() && !topics.empty()) partition = topics.front().name + "/0";
+    if (partition.empty() && !topics.empty()) partition = topics.front().name;
+    if (!partition.contains('/')) partition += "/0";
     RunTracks tracks{.partition = std::move(partition), .end = recording.end()};
     TrackReader collector(recording, tracks, language);
     TraceReader reader(recording.store());

@@ -49,7 +49,10 @@ bool is_counted_as(const Harm& harm, std::string_view count) {
     if (count == "lost") return harm.is_loss();
     if (count == "duplicated") return harm.is_duplicate();
     if (count == "out-of-order") return harm.is_reordering();
-    if (count == "failed") return harm.kind == Harm::Kind::failed;
+    if (count == "failed")
+        return harm.kind == Harm::Kind::failed || harm.kind == Harm::Kind::dropped;
+    if (count == "removed") return harm.kind == Harm::Kind::removed;
+    if (count == "skipped") return harm.kind == Harm::Kind::bypassed;
     return !harm.is_on_a_card() && harm.kind != Harm::Kind::failed &&
            count == scene::harm_id(harm.kind, harm.check);
 }
@@ -88,7 +91,7 @@ void Problems::choose(std::optional<std::size_t> problem, std::string record) {
 }
 
 bool Problems::choose_by(std::string_view entity, std::string record, trace::EventId now) {
-    constexpr std::string_view prefix = "button:count:";
+    constexpr std::string_view prefix = "button:score:";
     const bool is_count = entity.starts_with(prefix) || entity == "mark:score";
     if (record.empty()) record = record_named_by(entity);
     const std::optional<RecordId> id = parse_record(record, recording_->names());

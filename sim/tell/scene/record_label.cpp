@@ -1,7 +1,9 @@
 #include "sim/tell/scene/record_label.h"
 
 #include "sim/judge/view/batch_records.h"
+#include "sim/scenario/forms.h"
 #include "sim/scenario/utf8.h"
+#include "sim/tell/scene/partition_nodes.h"
 
 #include <fmt/format.h>
 
@@ -27,21 +29,41 @@ RecordId shown_as(RecordId record, const scenario::Scenario& scenario, const Tra
     return record;
 }
 
-RecordLabels::RecordLabels(const scenario::Scenario& scenario) {
-    for (const scenario::Client& client : scenario.clients)
-        if (client.producer) prefixes_.emplace_back(client.id, "");
+RecordLabels::RecordLabels(const scenario::Scenario& scenario, std::string_view topic) {
     // A processor numbers its results itself, so they must not look like its input.
     std::vector<std::string> processors;
-    for (const scenario::Client& client : scenario.clients)
-        if (!client.producer && client.consumer && !client.consumer->process.emit.empty())
+    std::vector<std::pair<std::string, std::int64_t>> versions;
+    for (const scenario::Client& client : scenario.clients) {
+        if (!topic.empty() && !uses_topic(client, topic)) continue;
+        const std::size_t dash = client.id.rfind("-v");
+        const auto version =
+            dash == std::string::npos || !scenario.client(client.id.substr(0, dash))
+                ? std::nullopt
+                : scenario::parse_integer(client.id.substr(dash + 2));
+        if (client.producer && version && *version > 1)
+            versions.emplace_back(client.id, *version);
+        else if (client.producer)
+            prefixes_.emplace_back(client.id, "");
+        else if (client.consumer && !client.consumer->process.emit.empty())
             processors.push_back(client.id);
-    if (prefixes_.size() < 2) {
+    }
+    if (prefixes_.size() >= 2) {
+        tell_apart();
+    } else {
         for (int number = 1; const std::string& id : processors)
             prefixes_.emplace_back(id,
                                    std::string(first_characters(id, 1)) +
                                        (processors.size() > 1 ? fmt::format("{}:", number++) : ""));
-        return;
     }
+    for (const auto& [id, version] : versions) {
+        std::string first = of(id.substr(0, id.rfind("-v")), 0);
+        first.pop_back();
+        if (first.ends_with(':')) first.pop_back();
+        prefixes_.emplace_back(id, first + static_cast<char>('a' + (version - 1) % 26));
+    }
+}
+
+void RecordLabels::tell_apart() {
     std::set<std::string> taken;
     bool are_clear = true;
     for (auto& [client, prefix] : prefixes_) {

@@ -19,13 +19,15 @@ RecordId shown_as(RecordId record, const scenario::Scenario& scenario, const Tra
 
 class RecordLabels {
 public:
-    explicit RecordLabels(const scenario::Scenario& scenario);
+    /// With a `topic`, only its clients have to be told apart.
+    explicit RecordLabels(const scenario::Scenario& scenario, std::string_view topic = {});
     /// Also knows which records are dead letters. `moment` outlives it.
-    explicit RecordLabels(const Moment& moment) : RecordLabels(moment.scenario) {
+    explicit RecordLabels(const Moment& moment, std::string_view topic = {})
+        : RecordLabels(moment.scenario, topic) {
         moment_ = &moment;
     }
 
-    /// `3`, or `s3` if several clients produce.
+    /// `3`, or `s3` if several clients produce. `NAME-v2`, which replaces `NAME`, has `b3`.
     std::string of(std::string_view client, std::int64_t number) const;
     std::string of(const RecordId& record, const trace::NameTable& names) const {
         const RecordId shown = moment_ == nullptr
@@ -35,6 +37,8 @@ public:
     }
 
 private:
+    void tell_apart();
+
     const Moment* moment_ = nullptr;
     std::vector<std::pair<std::string, std::string>> prefixes_;  // by client
 };

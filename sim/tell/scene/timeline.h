@@ -46,6 +46,9 @@ struct TimelineMark {
 TimelineMark fault_mark(core::Instant time, std::string_view action, std::string_view target,
                         std::string_view language);
 TimelineMark harm_mark(const Harm& harm);
+/// Nothing for the forming of a group.
+std::optional<TimelineMark> rebalance_mark(const trace::GroupRebalancing& start, core::Instant time,
+                                           std::string_view language);
 
 /// What an event of the trace is on a timeline; nothing for most.
 std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTable& names);

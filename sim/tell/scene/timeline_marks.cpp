@@ -31,6 +31,14 @@ std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTabl
     return std::nullopt;
 }
 
+std::optional<TimelineMark> rebalance_mark(const trace::GroupRebalancing& start, core::Instant time,
+                                           std::string_view language) {
+    if (start.generation == 0) return std::nullopt;
+    const std::string word(Bilingual{"Rebalance", "再均衡"}.in(language));
+    // Like an election, it is how the cluster reacts, and so no part of a known future.
+    return TimelineMark{.time = time, .kind = MarkKind::election, .word = word, .label = word};
+}
+
 std::string_view word_of(MarkKind kind, std::string_view language) {
     constexpr std::array<Bilingual, 12> all{{{"fault", "故障"},
                                              {"leader elected", "选出 Leader"},

@@ -2,6 +2,7 @@
 
 #include "sim/scenario/transactions.h"
 #include "sim/tell/stage/board.h"
+#include "sim/tell/stage/rebalance.h"
 
 #include <fmt/format.h>
 
@@ -18,7 +19,8 @@ public:
           board_(board),
           reader_(reader),
           rect_(rect),
-          state_(source_.group(reader)) {
+          state_(source_.group(reader)),
+          rebalance_(pad.shows(Layer::causes) ? rebalance_of(source_, reader) : std::nullopt) {
         owners_.reserve(board.rows.size());
         for (const Row& row : board.rows) owners_.push_back(owner_of(row.partition));
     }
@@ -131,6 +133,23 @@ private:
         return width;
     }
 
+    /// In place of the line below its cards. False: the partition is not being handed over.
+    bool draw_handover(trace::Partition partition, Rect cell) {
+        using Stage = GroupRebalance::Handover::Stage;
+        const GroupRebalance::Handover* one = rebalance_ ? rebalance_->of(partition) : nullptr;
+        if (one == nullptr || one->stage == Stage::done) return false;
+        const std::string state = one->stage == Stage::held ? pad_.say("moving", "即将迁移")
+                                                            : pad_.say("paused {}", "已暂停 {}",
+                                                                       duration_text(one->pause));
+        const auto towards = [&](const std::string& name) {
+            return name.empty() ? state : fmt::format("{} → {}", state, name);
+        };
+        pad_.write({cell.x, board_.offset_line(cell).y, cell.width, 17},
+                   {towards(one->to), towards(one->to.empty() ? "" : brief(one->to)), state},
+                   pad_.bold(14));
+        return true;
+    }
+
     void draw_records(trace::Partition partition, Rect cell) {
         Shelf shelf = handled_shelf(pad_, reader_, {&partition, 1});
         const std::vector<Card> cards = cards_in_view(
@@ -147,7 +166,7 @@ private:
                                     {board_.card_at(cell, earlier).centre().x, rect.y}, 6,
                                     pad_.theme);
         }
-        if (!board_.has_offsets(cell)) return;
+        if (!board_.has_offsets(cell) || draw_handover(partition, cell)) return;
         if (source_.is_live) shelf.title = cards.empty() ? "" : pad_.say("processed", "已处理");
         const Rect line{cell.x, board_.offset_line(cell).y, cell.width, 17};
         // A few records are always in flight, and a number that keeps changing draws the eye.
@@ -191,6 +210,10 @@ private:
             pad_.node_card(rect, member);
             board_.nodes[member] = rect;
             std::string condition = source_.condition(member);
+            if (condition.empty() && rebalance_) condition = rebalance_->role_of(member, source_);
+            if (condition.empty() && state_ != nullptr &&
+                std::ranges::count(state_->members, source_.name(member), &MemberView::client) == 0)
+                condition = pad_.say("not joined", "未加入");
             if (condition.empty()) condition = pad_.say("idle", "空闲");
             const TextStyle style = pad_.quiet(14, Align::centre);
             pad_.sketch.text(
@@ -209,6 +232,7 @@ private:
     const Cast::Reader& reader_;
     Rect rect_;
     const GroupView* state_;
+    std::optional<GroupRebalance> rebalance_;
     std::vector<std::optional<std::string>> owners_;  // by row
 };
 

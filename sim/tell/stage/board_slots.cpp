@@ -165,10 +165,15 @@ Size card_size(const Pad& pad, const Board& board, Rect cell) {
     if (has_details && cell.height >= Pad::two_lines + 4)
         return {std::max(pad.shows(Layer::epochs) ? 48.0 : 40.0, label_width(pad, board)),
                 Pad::two_lines};
-    if (pad.source.is_live)
-        return cell.height < 44 || cell.width < 106                       ? Size{24, 26}
-               : board.form == Board::Form::stacked && cell.height >= 118 ? Size{40, 44}
-                                                                          : Size{32, 36};
+    if (pad.source.is_live) {
+        const Size size = cell.height < 44 || cell.width < 106                       ? Size{24, 26}
+                          : board.form == Board::Form::stacked && cell.height >= 118 ? Size{40, 44}
+                                                                                     : Size{32, 36};
+        // In steps, so that the cards do not change with every label.
+        return {std::max(size.width,
+                         8 * static_cast<double>(static_cast<int>(label_width(pad, board) / 8))),
+                size.height};
+    }
     auto places = static_cast<double>(pad.source.places);
     for (const Row& row : board.rows)
         if (row.main != nullptr)

@@ -1,6 +1,7 @@
 #include "sim/tell/stage/boxes.h"
 
 #include "sim/tell/stage/blockage.h"
+#include "sim/tell/stage/rebalance.h"
 
 #include <cmath>
 #include <numeric>
@@ -271,7 +272,8 @@ void arrange(const Pad& pad, std::vector<Box>& boxes, Rect area, double middle, 
 
 void draw_group_frame(Pad& pad, const Cast::Reader& group, Rect frame, double header) {
     const GroupView* state = pad.source.group(group);
-    const bool is_rebalancing = state != nullptr && state->state == GroupState::rebalancing;
+    const std::optional<GroupRebalance> rebalance = rebalance_of(pad.source, group);
+    const bool is_rebalancing = rebalance && !rebalance->is_over;
     const auto blockage =
         pad.shows(Layer::causes) ? BlockageFinder(pad.source).of(group) : std::nullopt;
     const BlockageText blocked = blockage ? text_of(*blockage, pad.source) : BlockageText{};

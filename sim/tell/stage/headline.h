@@ -1,17 +1,18 @@
 #pragma once
-// The line above a recording's board: the faults, the layers and the counts of records.
+// What is above a recording's board: the faults, the layers, the zoom and the counts of records.
 
 #include "sim/judge/view/harm.h"
 #include "sim/tell/stage/pad.h"
 
 namespace brokerscope::sim::stage {
 
-inline constexpr double headline_height = 38;
+/// `width` is that of the picture.
+double headline_height(const Options& options, double width);
 
 std::vector<Tool> tools_of(const Options& options);
-/// Returns where its buttons end.
-double draw_headline_buttons(Pad& pad, Rect line, const Options& options);
-/// From the right edge of `line`. Where it is narrow, the zeros go first.
-void draw_score(Pad& pad, Rect line, const HarmCounts& harm, bool has_buttons);
+
+/// `line` is its whole place. `topics` are those that the user can zoom to.
+void draw_headline(Pad& pad, Rect line, const Options& options, const HarmCounts& harm,
+                   const std::vector<std::string>& topics);
 
 }  // namespace brokerscope::sim::stage

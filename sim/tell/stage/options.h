@@ -1,6 +1,7 @@
 #pragma once
 // What a lesson step or the user has chosen to see on the stage.
 
+#include "sim/judge/view/scores.h"
 #include "sim/scenario/bilingual.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/stage/tools.h"
@@ -69,8 +70,8 @@ struct Options {
     Layers hidden = {};
     std::vector<scenario::RecordName> records = {};  ///< that stay in view among newer ones
     std::vector<scenario::RecordName> focus = {};    ///< those of them that `Look::focus` points at
-    std::string zoom = {};                           ///< the only partition, as `orders/0`
-    bool has_controls = false;                       ///< false for a picture that takes no clicks
+    std::string zoom = {};      ///< the only topic, or the only partition, as `orders/0`
+    bool has_controls = false;  ///< false for a picture that takes no clicks
     bool is_menu_open = false;
     /// Those with a button. Nothing: the usual ones.
     std::optional<std::vector<Tool>> tools = {};
@@ -78,8 +79,10 @@ struct Options {
     std::set<std::string, std::less<>> targets = {};  ///< the nodes that `tool` can be used on
     std::vector<scenario::RecordName> marked = {};  ///< get a ring wherever a card shows their harm
     bool zoom_hides_clients = false;                ///< of other topics
-    bool counts_are_buttons = false;                ///< each is `button:count:NAME`
+    /// A document has the scoreboard, and the path to the zoomed partition. A lesson has neither.
+    std::optional<Scores> scores = {};
 
+    std::string zoomed_topic() const { return zoom.substr(0, zoom.rfind('/')); }
     void set(Layer layer, bool is_on);
     /// False: the entity is none of the stage's own controls.
     bool press(std::string_view entity);

@@ -18,7 +18,7 @@ RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& l
     : Source(moment.scenario, moment.view, moment.history->up_to(moment.view.last_event()),
              look.language),
       moment_(moment),
-      labels_(moment),
+      labels_(moment, options.zoom_hides_clients ? options.zoomed_topic() : ""),
       barriers_(moment),
       disks_(moment),
       options_(options) {
@@ -43,7 +43,7 @@ void RecordedSource::cast_nodes(const scene::Look& look) {
     for (const scenario::Controller& one : scenario.cluster.controllers)
         cast.controllers.push_back(one.id);
     for (const scenario::Service& service : scenario.services) cast.services.push_back(service.id);
-    const std::string topic = options_.zoom.substr(0, options_.zoom.rfind('/'));
+    const std::string topic = options_.zoomed_topic();
     const bool hides_clients = options_.zoom_hides_clients && scenario.topic(topic) != nullptr;
     for (const scenario::Client& client : scenario.clients) {
         if (hides_clients && !scene::uses_topic(client, topic)) {
@@ -85,6 +85,10 @@ void RecordedSource::cast_topics() {
         count = std::max(count, one.partition.index + 1);
     }
     std::erase_if(cast.topics, [](const Cast::Topic& topic) { return topic.partitions == 0; });
+    for (const Cast::Topic& topic : cast.topics) all_topics_.push_back(topic.name);
+    if (std::ranges::count(all_topics_, options_.zoom) > 0)
+        std::erase_if(cast.topics,
+                      [&](const Cast::Topic& topic) { return topic.name != options_.zoom; });
     for (Cast::Topic& topic : cast.topics)
         topic.min_in_sync = min_in_sync_at(moment_, topic.name).value_or(1);
 }
@@ -92,9 +96,8 @@ void RecordedSource::cast_topics() {
 void RecordedSource::emphasize(const scene::Look& look, const Options& options) {
     // The other run of a comparison has a record at another offset, so its ring goes by its name.
     emphasis.ringed = look.focus;
-    if (!options.focus.empty() && std::erase_if(emphasis.ringed, [](const std::string& id) {
-                                      return id.starts_with("record:");
-                                  }) > 0)
+    const auto is_record = [](const std::string& id) { return id.starts_with("record:"); };
+    if (!options.focus.empty() && (std::erase_if(emphasis.ringed, is_record) > 0 || options.scores))
         for (const scenario::RecordName& record : options.focus)
             focus_.insert({name(record.client), trace::RecordNumber{record.number}});
     for (const scenario::RecordName& record : options.records)

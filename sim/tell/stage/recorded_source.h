@@ -35,6 +35,9 @@ public:
         return options_.tool && options_.targets.contains(id);
     }
 
+    /// Whatever the zoom is.
+    const std::vector<std::string>& all_topics() const { return all_topics_; }
+
 private:
     void cast_nodes(const scene::Look& look);
     void cast_topics();
@@ -46,6 +49,7 @@ private:
     scene::DiskSigns disks_;
     const Options& options_;
     std::set<RecordId> focus_;
+    std::vector<std::string> all_topics_;
 };
 
 /// A topic's min.insync.replicas, at most its replication factor. Nothing if the scenario does not

@@ -7,12 +7,35 @@
 #include "sim/tell/stage/board.h"
 #include "sim/tell/stage/close_ups.h"
 #include "sim/tell/stage/headline.h"
+#include "sim/tell/stage/rebalance.h"
 #include "sim/tell/stage/recorded_source.h"
 
 namespace brokerscope::sim::stage {
 namespace {
 
-constexpr Size margins{20, headline_height + 6};
+constexpr double rebalance_line = 24;
+
+/// The line stays reserved between rebalances, so that the board does not move.
+bool may_rebalance(const Source& source) {
+    return std::ranges::any_of(source.scenario.clients, [&](const scenario::Client& client) {
+        return client.consumer && !client.consumer->is_share &&
+               !client.consumer->subscribe.empty() && !source.cast.left_out.contains(client.id);
+    });
+}
+
+void draw_rebalance(Pad& pad, Rect line) {
+    const std::optional<GroupRebalance> latest =
+        pad.shows(Layer::causes) ? latest_rebalance(pad.source) : std::nullopt;
+    if (!latest) return;
+    const std::string headline = latest->headline(pad.source);
+    const std::string detail = latest->detail(pad.source);
+    pad.begin(EntityKind::mark, "mark:rebalance", line, headline, detail);
+    if (!latest->is_over) pad.sketch.box(line, 8, {pad.theme.attention_tint});
+    pad.write({line.x + 6, line.y, line.width - 12, line.height},
+              {headline + ' ' + detail, latest->is_over ? detail : headline},
+              latest->is_over ? pad.quiet(14, Align::centre) : pad.plain(14, Align::centre));
+    pad.sketch.end();
+}
 
 /// Around what the user has selected, and what belongs to the record that is followed.
 void draw_rings(Pad& pad, const scene::Look& look) {
@@ -78,13 +101,16 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     Board board = is_close_up ? Board{} : fill_board(pad);
 
     const Size size{std::max(look.size.width, 20.0), std::max(look.size.height, 20.0)};
+    const double headline = headline_height(options, size.width);
+    const double footline = options.scores && may_rebalance(source) ? rebalance_line : 0;
+    const Size margins{20, headline + footline + 6};
     const auto fit = [&](Size into) {
         return std::min(size.width / (into.width + margins.width),
                         size.height / (into.height + margins.height));
     };
     // In a wide picture, the lane above stacked replicas has room next to the score.
     const double lift = board.form == Board::Form::stacked && size.width > size.height * 3 &&
-                                tools_of(options).empty()
+                                tools_of(options).empty() && !options.scores
                             ? 24
                             : 0;
     const double level =
@@ -103,8 +129,7 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
 
     list.size = {size.width / factor, size.height / factor};
     const double side = list.size.width >= 1100 ? 24 : margins.width / 2;
-    const Rect area{side, headline_height, list.size.width - 2 * side,
-                    list.size.height - margins.height};
+    const Rect area{side, headline, list.size.width - 2 * side, list.size.height - margins.height};
     if (!draw_close_up(pad, area)) {
         if (upright > level)
             lay_out_upright(pad, board, area);
@@ -114,24 +139,9 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
         draw_board(pad, board);
     }
     draw_rings(pad, look);
-    const double taken =
-        8 + (options.has_controls ? draw_headline_buttons(pad, {side, 3, area.width, 32}, options)
-                                  : side);
-    const Rect rest{taken, 4, area.right() - taken, 28};
-    if (options.tool && options.tool != Tool::other && options.targets.empty())
-        pad.write(rest,
-                  {pad.say("Not possible now. Click a node to see why.",
-                           "现在不可用，点击节点可查看原因。"),
-                   pad.say("Not possible now.", "现在不可用。")},
-                  pad.bold(15));
-    else if (options.tool)
-        pad.write(rest,
-                  {hint_of(*options.tool, look.language),
-                   std::string(title_of(*options.tool).in(look.language))},
-                  pad.bold(15));
-    else if (!is_close_up && pad.shows(Layer::score))
-        draw_score(pad, rest, count_harm(moment.harms, source.now()),
-                   options.has_controls && options.counts_are_buttons);
+    if (footline > 0) draw_rebalance(pad, {side, area.bottom() + 4, area.width, footline});
+    draw_headline(pad, {side, 0, area.width, headline}, options,
+                  count_harm(moment.harms, source.now()), source.all_topics());
     if (options.has_controls && options.is_menu_open) draw_layer_menu(pad, area);
     list = scene::scaled(std::move(list), factor);
     list.size = look.size;

@@ -2,7 +2,6 @@
 // is saved the command line replays.
 
 #include "gui/panels/acting.h"
-#include "gui/panels/second_world.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include "sim/scenario/load.h"
@@ -228,22 +227,13 @@ TEST_F(ActingTest, a_consumer_that_the_scenario_does_not_know_can_be_added) {
     EXPECT_EQ(hash_when_replayed(), workspace.recording().hash());
 }
 
-TEST_F(ActingTest, another_setting_stands_beside_the_run_from_its_beginning) {
-    lines({"open dup-lost-response", "seek 5ms"});
-    const std::unique_ptr<QMenu> menu(window.acting().makeMenu("node:shop"));
-    auto* other = menu->findChild<QAction*>(QStringLiteral("setting:shop.acks=1"));
-    ASSERT_NE(other, nullptr);
-    other->trigger();
-    lines({"wait idle", "expect shop: acks=1"});
+TEST_F(ActingTest, an_earlier_script_still_compares_the_run_with_a_preset) {
+    lines({"open dup-lost-response", "seek 5ms", "menu node:shop setting:shop.acks=1",
+           "expect shop: acks=1"});
     EXPECT_EQ(branches(), 1u);
-    ASSERT_TRUE(window.world().second().comparing());
-
-    const std::unique_ptr<QMenu> brokers(window.acting().makeMenu("node:broker-1"));
-    auto* more = brokers->findChild<QAction*>(QStringLiteral("setting:brokers"));
-    ASSERT_NE(more, nullptr);
-    more->trigger();
-    lines({"wait idle", "expect one more broker"});
-    EXPECT_NE(window.world().second().stage().list().find("node:broker-4"), nullptr);
+    ASSERT_TRUE(window.world().comparing());
+    lines({"menu node:broker-1 setting:brokers", "expect one more broker"});
+    EXPECT_NE(window.world().beside().list().find("node:broker-4"), nullptr);
 }
 
 TEST_F(ActingTest, a_saved_run_is_called_as_its_file) {

@@ -85,8 +85,7 @@ TEST_F(EditedFile, typing_reruns_at_the_same_time_with_the_actions_and_shows_err
 TEST_F(EditedFile, a_setting_is_completed) {
     lines({"click button:edit"});
     editor().goTo(10, 37);
-    lines({"type , enable.idem", "expect a producer setting, default true", "key Return",
-           "type false"});
+    lines({"type , enable.idem", "expect It needs acks=all", "key Return", "type false"});
     EXPECT_TRUE(editor().text().contains(u"linger.ms: 0, enable.idempotence: false}"_s));
 }
 

@@ -53,8 +53,8 @@ TEST_F(SandboxWindow, a_typed_key_is_in_the_saved_scenario) {
 
 TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
     lines({"click button:break", "wait idle", "wait 30s", "click button:score:lost",
-           "click button:explain", "wait idle", "expect Record E", "expect Cause: a power loss",
-           "key Right", "expect writes record E", "click button:trace", "wait idle",
+           "click button:explain", "wait idle", "expect Record #5", "expect Cause: a power loss",
+           "key Right", "expect writes producer-1/5", "click button:trace", "wait idle",
            "expect lost-acked"});
     EXPECT_TRUE(workspace.followed().starts_with("producer-1/"));
     lines({"click button:sandbox", "key Escape"});
@@ -115,35 +115,6 @@ TEST_F(SandboxWindow, a_replay_has_the_same_faults_keys_and_transport_bar) {
     lines({"click button:isolate", "click node:broker-2", "expect isolated", "click button:restart",
            "click node:broker-2"});
     EXPECT_EQ(window.world().stage().list().find("node:broker-2")->description, "up");
-}
-
-TEST_F(SandboxWindow, a_lesson_continues_as_a_sandbox_and_the_own_cluster_stays) {
-    const QTemporaryDir folder;
-    const QString path = folder.filePath(QStringLiteral("continued.yaml"));
-    lines({"click button:brokers:+", "lesson once-or-twice", "wait paused"});
-    const core::Instant stop = workspace.playback()->time();
-    lines({"click button:continue"});
-    ASSERT_NE(window.sandbox(), nullptr);
-    EXPECT_EQ(window.sandbox()->shown().status().now, stop);
-    lines({"click node:billing right", "choose Crash billing…", "choose Crash billing · for 60 s"});
-    line(QStringLiteral("save ") + path);
-    lines({"click button:close", "refuse billing"});
-    EXPECT_EQ(model().deployment().brokers(), 3);
-    line(QStringLiteral("open ") + path);
-    EXPECT_TRUE(window.sandbox()->list().find("node:billing")->description.contains("crashed"));
-
-    const auto title_at_start = [&] {
-        const gui::SandboxPage page(workspace, false, nullptr);
-        workspace.engine().waitUntilIdle();
-        return page.title();
-    };
-    gui::SandboxPage used(workspace, false, nullptr);
-    used.open(gui::savedSandboxAt(path));
-    workspace.engine().waitUntilIdle();
-    used.keep();
-    EXPECT_EQ(title_at_start(), window.sandbox()->title());
-    used.press("button:close");
-    EXPECT_EQ(title_at_start(), QString());
 }
 
 TEST_F(SandboxWindow, it_is_exported_and_inspected_like_any_run) {

@@ -20,6 +20,7 @@
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPointer>
 #include <QProcess>
 #include <QScopeGuard>
 #include <QStandardPaths>
@@ -66,9 +67,11 @@ protected:
     /// Exports through the dialog that `key` opens, expecting an error, and returns the error.
     std::string exportError(const char* key, const QString& file) {
         lines({key});
-        window.findChild<QLineEdit*>(u"exportFile"_s)->setText(file);
+        auto* name = window.findChild<QLineEdit*>(u"exportFile"_s);
+        name->setText(file);
+        const QPointer<QWidget> dialog = name->window();
         lines({"click button:exportSave", "wait idle"});
-        const auto* error = window.findChild<QLabel*>(u"fail"_s);
+        const auto* error = dialog ? dialog->findChild<QLabel*>(u"fail"_s) : nullptr;
         if (error == nullptr) return "the export succeeded";
         const QString text = error->text();
         error->window()->close();

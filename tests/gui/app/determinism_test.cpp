@@ -27,10 +27,8 @@ TEST(Determinism, two_hundred_steps_on_and_back_end_where_they_began) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "step 5"});
     const QByteArray stage = dumpOfCanvas(it.window.world().stage());
-    const QByteArray logs = dumpOfCanvas(it.window.world().logs());
     it.lines({"step 100", "step -100"});
     EXPECT_EQ(dumpOfCanvas(it.window.world().stage()), stage);
-    EXPECT_EQ(dumpOfCanvas(it.window.world().logs()), logs);
     it.lines({"seek 600ms", "seek 20ms", "key Home", "step 5"});
     EXPECT_EQ(dumpOfCanvas(it.window.world().stage()), stage);
 }

@@ -317,7 +317,7 @@ protected:
                 for (QWidget* one : all)
                     if (one->objectName() == u"next-lesson"_s) one->setFocus();
                 // Enter would press the thing of the picture that arrows have led to.
-                for (gui::Canvas* canvas : window.world().canvases()) canvas->walkTo({});
+                window.world().stage().walkTo({});
                 const Standing before = standing();
                 const bool rests = row.acts[i] == '|' && workspace.playback()->atEnd();
                 line(u"key "_s + QString::fromLatin1(all_keys[i]));

@@ -72,8 +72,8 @@ TEST_F(ProblemsOnScreen, a_file_opens_on_its_loss_with_the_cause_and_the_whole_t
 
 TEST_F(ProblemsOnScreen, counts_and_lost_records_can_be_clicked) {
     open("marketplace.yaml");
-    lines({"click button:count:acked", "expect 117 booked once", "refuse Cause:", "key End",
-           "click button:count:lost",
+    lines({"click button:score:sent", "expect 117 booked once", "refuse Cause:", "key End",
+           "click button:score:lost",
            "expect Cause:", "click mark:lost:cashier/46:payments/1@broker-3",
            "expect broker-2 writes cashier/46", "click node:broker-1", "expect Broker ID"});
 }
@@ -135,7 +135,7 @@ TEST_F(ProblemsOnScreen, a_processor_does_not_count_aborted_work) {
 TEST_F(ProblemsOnScreen, lifelines_can_be_told_apart_and_follow_the_zoom) {
     open("fleet.yaml");
     const auto lifelines = [&] {
-        return std::ranges::count_if(window.world().spaceTime().list().entities,
+        return std::ranges::count_if(window.world().stage().list().entities,
                                      [](const auto& one) { return one.id.starts_with("node:"); });
     };
     lines({"seek 9.051s", "key V", "key S", "refuse brok…", "refuse disp…"});

@@ -5,8 +5,6 @@
 #include "gui/models/follow_model.h"
 #include "gui/models/verdict_model.h"
 #include "gui/panels/comparison.h"
-#include "gui/panels/pictures.h"
-#include "gui/panels/second_world.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/paths.h"
 
@@ -325,7 +323,7 @@ TEST(Story, each_run_of_a_comparison_reaches_its_own_end) {
     ScriptedWindow it;
     it.lines({"open repl-unclean-election", "wait idle", "click button:compare",
               "choose variant:clean", "wait idle", "key End", "wait idle"});
-    const sim::scene::Entity* score = it.window.world().second().stage().list().find("mark:score");
+    const sim::scene::Entity* score = it.window.world().beside().list().find("mark:score");
     ASSERT_NE(score, nullptr);
     EXPECT_TRUE(score->description.starts_with("acked 12, lost 0")) << score->description;
 }
@@ -333,8 +331,7 @@ TEST(Story, each_run_of_a_comparison_reaches_its_own_end) {
 TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
     ScriptedWindow it;
     const auto is_down = [&](const char* node) {
-        return it.window.world().second().stage().list().find(node)->description.contains(
-            "crashed at");
+        return it.window.world().beside().list().find(node)->description.contains("crashed at");
     };
     it.lines({"open group-rolling-restart", "wait idle", "seek 5s",
               "menu node:billing-2 crash/for-2s", "wait idle", "click button:compare",
@@ -355,8 +352,7 @@ TEST(Story, another_setting_keeps_the_actions_and_an_export_has_both_sides) {
     comparison->withSettings({"clients.shop.producer.\"linger.ms\"=100"},
                              QStringLiteral("Lingering"));
     it.lines({"wait idle", "seek 5.1s", "key Ctrl+E", "wait idle"});
-    const sim::scene::Entity* broker =
-        it.window.world().second().stage().list().find("node:broker-1");
+    const sim::scene::Entity* broker = it.window.world().beside().list().find("node:broker-1");
     ASSERT_NE(broker, nullptr);
     EXPECT_TRUE(broker->description.contains("crashed at 5.000 s")) << broker->description;
     const QTemporaryDir folder;
@@ -376,8 +372,7 @@ TEST(Story, the_presenters_caption_is_at_least_32_pixels_high) {
     it.lines({"resize 1920x1080", "lesson once-or-twice", "wait idle", "wait paused", "key P",
               "wait idle"});
     EXPECT_TRUE(it.window.world().stage().isVisible());
-    for (gui::Canvas* canvas : it.window.world().canvases())
-        EXPECT_EQ(canvas->isVisible(), canvas == &it.window.world().stage());
+    EXPECT_EQ(it.window.world().shows(), sim::View::stage);
     const auto* caption = it.window.findChild<QLabel*>(QStringLiteral("lessonCaption"));
     ASSERT_TRUE(caption != nullptr && caption->isVisible());
     EXPECT_GE(QFontInfo(caption->font()).pixelSize(), 32);
@@ -412,7 +407,6 @@ TEST(Story, the_presenters_layout_is_one_picture_and_goes_again) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "key P"});
     EXPECT_TRUE(it.window.world().stage().isVisible());
-    EXPECT_FALSE(it.window.world().logs().isVisible());
     EXPECT_EQ(it.workspace.theme().name, "projector");
     it.lines({"key Escape"});
     EXPECT_FALSE(it.workspace.presenter());
@@ -430,10 +424,10 @@ TEST(Story, the_keys_stay_with_the_picture_when_a_lesson_shows_another) {
     it.line(QStringLiteral("lesson the-laggard"));
     auto& world = it.window.world();
     world.stage().setFocus();
-    for (int acts = 0; acts < 40 && world.stage().isVisible(); ++acts)
+    for (int acts = 0; acts < 40 && world.shows() == sim::View::stage; ++acts)
         it.line(QStringLiteral("key PgDown"));
-    ASSERT_TRUE(world.disk().isVisible());
-    EXPECT_TRUE(world.disk().hasFocus());
+    ASSERT_EQ(world.shows(), sim::View::disk);
+    EXPECT_TRUE(world.stage().hasFocus());
 }
 
 TEST(Story, in_front_of_a_class_the_offsets_are_there_when_an_offset_is_asked_for) {
@@ -478,8 +472,8 @@ TEST(Story, an_act_during_a_lesson_is_taken_back_by_one_key) {
     const auto shown = [&] {
         const auto* question = it.window.findChild<QLabel*>(QStringLiteral("lessonQuestion"));
         // In one size: a branch more makes the timeline higher.
-        return sim::scene::to_text(gui::stagePicture(it.workspace, {1280, 480})) +
-               sim::scene::to_text(gui::logsPicture(it.workspace, {1280, 300})) +
+        return sim::scene::to_text(it.workspace.viewer().draw(
+                   sim::View::stage, {*it.workspace.playback()}, it.workspace.look({1280, 480}))) +
                (question->isVisible() ? gui::fromQt(question->text()) : "no question");
     };
     it.workspace.select("node:broker-1");

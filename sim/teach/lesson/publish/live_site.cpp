@@ -120,7 +120,8 @@ void prepare_offline_copy(std::map<std::string, std::string>& files) {
     uLong checksum = 0;
     for (const auto& [name, bytes] : files) {
         if (name.ends_with(".txt")) continue;
-        names += name + "\n";
+        // Few visitors edit a text. The service worker keeps this file once one has loaded it.
+        if (name != "text_editor.js") names += name + "\n";
         checksum = crc32_z(checksum, reinterpret_cast<const Bytef*>(bytes.data()), bytes.size());
     }
     files["files.txt"] = std::move(names);

@@ -6,6 +6,7 @@
 #include "sim/judge/account/account.h"
 #include "sim/judge/view/cluster_view.h"
 #include "sim/judge/view/harm.h"
+#include "sim/judge/view/scores.h"
 #include "sim/scenario/scenario.h"
 
 #include <cstdint>
@@ -20,25 +21,6 @@
 namespace brokerscope::sim::sandbox {
 
 class Deployment;
-
-/// The numbers of the scoreboard. `sent` is the sum of the five after it.
-enum class Score : std::uint8_t {
-    sent,
-    processed,  ///< by every group of its topic
-    waiting,
-    failed,  ///< or dropped by a producer that crashed
-    lost,    ///< or skipped by a group
-    removed,
-    duplicated,
-    out_of_order,
-    acked,
-};
-
-struct Scores {
-    std::array<std::int64_t, std::to_underlying(Score::acked) + 1> counts{};
-    std::int64_t operator[](Score score) const { return counts[std::to_underlying(score)]; }
-    std::int64_t& operator[](Score score) { return counts[std::to_underlying(score)]; }
-};
 
 struct LiveAccount {
     /// By place in the ledger. A processed record is `once`, and one that is not sent is `unknown`.

@@ -3,6 +3,7 @@
 #include "core/base/hash.h"
 #include "sim/teach/sandbox/screen/callout.h"
 #include "sim/tell/stage/blockage.h"
+#include "sim/tell/stage/rebalance.h"
 
 #include <fmt/ranges.h>
 
@@ -206,7 +207,8 @@ std::string costs_of(const Pad& pad, const Scores& without) {
     for (const Score score : {Score::lost, Score::failed, Score::duplicated, Score::out_of_order})
         if (pad.account.scores[score] > without[score])
             costs.push_back(pad.say("{} {} instead of {}", "{1} {0} 条（之前 {2} 条）",
-                                    pad.account.scores[score], pad.score(score), without[score]));
+                                    pad.account.scores[score],
+                                    stage::title_of(score).in(pad.language), without[score]));
     return fmt::format("{}", fmt::join(costs, pad.say(", ", "，")));
 }
 
@@ -298,7 +300,11 @@ std::optional<Callout> blockage_callout(const Pad& pad) {
             return about_blockage(pad, *one,
                                   cast.readers.size() == 1 ? pad.say("the group", "消费者组")
                                                            : pad.topic.groups[i].name);
-    return std::nullopt;
+    constexpr core::Duration result_shown = core::seconds(8);
+    const auto rebalance = stage::latest_rebalance(pad.source);
+    if (!rebalance || (rebalance->is_over && pad.source.time - rebalance->changed > result_shown))
+        return std::nullopt;
+    return Callout{rebalance->headline(pad.source), rebalance->detail(pad.source)};
 }
 
 }  // namespace brokerscope::sim::sandbox

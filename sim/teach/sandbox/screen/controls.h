@@ -9,11 +9,6 @@
 
 namespace brokerscope::sim::sandbox {
 
-/// In the order of `Score`.
-inline constexpr std::array<std::string_view, 9> score_ids{"sent",       "processed",    "waiting",
-                                                           "failed",     "lost",         "removed",
-                                                           "duplicated", "out-of-order", "acked"};
-
 /// What a control such as `acks:all` or `brokers:+` asks for now. Nothing: it is another control.
 std::optional<Command> command_of(std::string_view control, const Deployment& deployment,
                                   const ViewState& state);

@@ -4,6 +4,7 @@
 #include "sim/teach/sandbox/screen/frame.h"
 #include "sim/teach/sandbox/screen/live_source.h"
 #include "sim/tell/stage/marks.h"
+#include "sim/tell/stage/scoreboard.h"
 
 #include <cstdint>
 #include <initializer_list>
@@ -35,17 +36,12 @@ struct Pad : Words, stage::Marks {
 
 /// Returns where they end.
 double draw_tools(Pad& pad, Rect area);
-/// In a low `rect`, its number and its name share a line.
-void draw_score(Pad& pad, Rect rect, Score score);
-void draw_scoreboard(Pad& pad, Rect area);
 void draw_board(Pad& pad, Rect area);
 void draw_callout(Pad& pad, Rect area);
 
 void draw_settings(Pad& pad, Rect area);
 
 // The same parts for a phone. Each starts at the top of `area`, and returns where it ends.
-double stack_scoreboard(Pad& pad, Rect area);
-
 double stack_tools(Pad& pad, Rect area);
 double stack_board(Pad& pad, Rect area);
 

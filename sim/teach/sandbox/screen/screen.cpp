@@ -304,7 +304,8 @@ Request Screen::press_button(std::string_view id) {
     if (id == "key") return Request::ask_for_key;
     if (id == "value") return Request::ask_for_value;
     if (id == "explain") return start_walkthrough();
-    if (id == "trace") return focus() ? Request::open_trace : Request::none;
+    if (id == "trace") return focus() ? Request::list_problems : Request::none;
+    if (id == "all-faults") return Request::list_faults;
     const bool is_searching = std::holds_alternative<Searching>(state_.subject);
     if (id == "break") {
         state_.subject = Searching{};
@@ -336,7 +337,7 @@ Request Screen::press_node(const std::string& node) {
     return std::exchange(state_.tool, std::nullopt) ? Request::choose : Request::none;
 }
 
-Request Screen::on_press(std::string_view entity, double across) {
+Request Screen::press(std::string_view entity, double across) {
     const bool was_waiting = state_.is_waiting();
     const std::string_view rest = entity.substr(entity.find(':') + 1);
     state_.notice = {};

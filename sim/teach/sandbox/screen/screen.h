@@ -1,5 +1,6 @@
 #pragma once
-// The screen of the sandbox whose cluster the user builds.
+// The sandbox's live screen, without any toolkit: a draw list, and what a press on each of its
+// entities does. A host paints the list, passes on presses and time, and serves a few requests.
 
 #include "sim/teach/sandbox/model/break_it.h"
 #include "sim/teach/sandbox/model/sandbox.h"
@@ -15,7 +16,7 @@
 
 namespace brokerscope::sim::sandbox {
 
-class Screen final : public HostedScreen {
+class Screen {
 public:
     explicit Screen(Script script = {});
 
@@ -23,27 +24,34 @@ public:
     const ViewState& state() const { return state_; }
 
     scene::DrawList draw(const scene::Theme& theme, std::string_view language,
-                         scene::Size size) const override;
+                         scene::Size size) const;
+    /// The same for a phone: everything in one column, as tall as it needs to be.
     scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language,
-                                 double width) const override;
-    bool advance(double seconds) override;
-    Status status() const override;
-    Menu menu(std::string_view language) const override;
-    std::string scenario_text() const override;
-    std::string saved_text() const override;
-    std::optional<Focus> focus() const override;
-    void show_story(const RecordStory& story, std::string_view language) override;
+                                 double width) const;
+    /// `seconds` of real time have passed. False if the picture is still the same.
+    bool advance(double seconds);
+    /// `entity` is an ID in the draw list, or one of the controls that only keys have:
+    /// `button:redo`, `button:slower`, `button:faster`, `button:start`, `button:live`,
+    /// `button:cancel`. `across` is where in the entity, from 0 to 1.
+    Request press(std::string_view entity, double across = 0.5);
+    Status status() const;
+    Menu menu(std::string_view language) const;
+    /// An ordinary scenario with everything that the user has done.
+    std::string scenario_text() const;
+    /// The same as a file that reopens as this sandbox.
+    std::string saved_text() const;
+    std::optional<Focus> focus() const;
+    void show_story(const RecordStory& story, std::string_view language);
 
     /// Shows another script at `now`, with the clock stopped.
     void open(Script script, core::Instant now, core::Instant live);
-    void set_preferences(Preferences preferences) override { state_.preferences = preferences; }
+    void set_preferences(Preferences preferences) { state_.preferences = preferences; }
     void set_key(std::string key) { state_.key = std::move(key); }
     void set_value(std::string value) { state_.value = std::move(value); }
     void show_search(std::uint64_t done);
     void end_search(BreakResult result);
 
 private:
-    Request on_press(std::string_view entity, double across) override;
     Request press_node(const std::string& node);
     Request press_button(std::string_view id);
     void move_in_time(std::string_view id);

@@ -8,21 +8,6 @@
 
 namespace brokerscope::sim::sandbox {
 
-std::string Words::score(Score score) const {
-    switch (score) {
-        case Score::sent: return say("sent", "已发送");
-        case Score::processed: return say("processed", "已处理");
-        case Score::waiting: return say("waiting", "等待中");
-        case Score::failed: return say("failed", "失败");
-        case Score::lost: return say("lost", "丢失");
-        case Score::removed: return say("removed", "已删除");
-        case Score::duplicated: return say("duplicated", "重复");
-        case Score::out_of_order: return say("out of order", "乱序");
-        case Score::acked: return say("acked", "已确认");
-    }
-    return {};
-}
-
 std::string Words::partitions(const Topic& topic, std::vector<int> indices) const {
     constexpr std::size_t listed_max = 4;
     if (indices.empty()) return say("no partition", "0 个分区");

@@ -17,6 +17,11 @@ scene::TimelineState timeline_of(const Pad& pad) {
     for (const Harm& harm : pad.run.ledger().harms())
         // There is no trace, and so no event to go to.
         if (harm.lasts()) state.marks.emplace_back(scene::harm_mark(harm)).event = trace::no_event;
+    for (const stage::Cast::Reader& group : pad.source.cast.readers)
+        for (const auto& start :
+             pad.source.history.rebalances.of(pad.source.name(group.name), pad.source.now()))
+            if (auto mark = scene::rebalance_mark(start.value, start.time, pad.language))
+                state.marks.push_back(*std::move(mark));
     return state;
 }
 

@@ -27,7 +27,6 @@ void Screen::show_story(const RecordStory& story, std::string_view language) {
     scene::DrawList unused;
     const Pad pad(unused, scene::light_theme(), language, sandbox_, state_);
     fill(*walk, story, record_callout(pad).value_or(Callout{}), pad);
-    for (RecordStory::Event& page : walk->pages) page.text = pad.with_board_names(page.text);
 }
 
 bool Screen::turn_page(std::string_view id) {
@@ -72,7 +71,7 @@ Callout page_of(const Walkthrough& walk, const Marks& pad) {
     Callout callout{
         walk.headline,
         walk.pages[walk.page].text,
-        {{"trace", pad.say("Trace", "轨迹")},
+        {{"trace", pad.say("All problems", "所有问题")},
          {.id = "back", .text = pad.say("Back", "上一步"), .is_enabled = walk.page > 0}}};
     if (walk.page + 1 < walk.pages.size())
         callout.buttons.push_back(

@@ -1,4 +1,5 @@
 #include "sim/teach/sandbox/screen/words.h"
+#include "sim/tell/scene/harm_marks.h"
 
 #include <algorithm>
 #include <charconv>
@@ -17,64 +18,13 @@ std::string Words::node(trace::Name name) const {
 }
 
 std::string Words::label(RecordId record) const {
-    constexpr std::size_t letters = 26;
-    const auto place = sandbox_.run().ledger().place_of(record);
-    if (!place) return "?";
-    const std::size_t number = *place % (letters * (letters + 1));
-    std::string text;
-    if (number >= letters) text += static_cast<char>('A' + number / letters - 1);
-    text += static_cast<char>((number >= letters ? 'a' : 'A') + number % letters);
-    return text;
-}
-
-std::string Words::board_name(std::string_view name) const {
-    const ClusterView& view = sandbox_.run().view();
-    const std::size_t slash = name.find('/');
-    const trace::Name* known = view.names().find(name.substr(0, slash));
-    if (known == nullptr || slash == std::string_view::npos || view.node(*known) == nullptr)
-        return {};
-    std::int64_t number = 0;
-    std::from_chars(name.data() + slash + 1, name.data() + name.size(), number);
-
-    const RecordId record{*known, trace::RecordNumber{number}};
-    return sandbox_.run().ledger().place_of(record) ? say("record {}", "消息 {}", label(record))
-                                                    : say("a later record", "之后的一条消息");
-}
-
-std::string Words::with_board_names(std::string_view text) const {
-    constexpr std::string_view name_signs = "abcdefghijklmnopqrstuvwxyz0123456789_-/";
-    std::string result;
-    while (!text.empty()) {
-        const std::string_view word =
-            text.substr(0, std::max<std::size_t>(text.find_first_not_of(name_signs), 1));
-        text.remove_prefix(word.size());
-        std::string name = board_name(word);
-        if (name.empty()) {
-            result += word;
-            continue;
-        }
-        // "record producer-1/5" must not become "record record E".
-        const std::size_t noun = name.find(' ') + 1;
-        if (noun > 0 && result.ends_with(std::string_view(name).substr(1, noun - 1)))
-            name.erase(0, noun);
-        else if (result.ends_with(". ") && name.front() >= 'a' && name.front() <= 'z')
-            name.front() = static_cast<char>(name.front() - 'a' + 'A');
-        // Chinese has a space only before a Latin word.
-        const auto is_wide = [](char sign) { return static_cast<unsigned char>(sign) >= 0x80; };
-        if (is_wide(name.front()) && result.size() > 1 && result.back() == ' ' &&
-            is_wide(result[result.size() - 2]))
-            result.pop_back();
-        result += name;
-        // `producer-1/5–7` ends with the bare number of another record.
-        if (constexpr std::string_view dash = "–"; word.contains('/') && text.starts_with(dash)) {
-            text.remove_prefix(dash.size());
-            const std::string_view number = text.substr(0, text.find_first_not_of("0123456789"));
-            text.remove_prefix(number.size());
-            result += say(" to {}", " 到{}",
-                          board_name(fmt::format("{}/{}", word.substr(0, word.find('/')), number)));
-        }
-    }
-    return result;
+    const scenario::Scenario& story = sandbox_.run().scenario();
+    const trace::NameTable& names = sandbox_.run().view().names();
+    const scenario::Client* client = story.client(names.text(record.client));
+    if (client == nullptr || !client->producer) return "?";
+    const std::string& topic = client->producer->send.front().topic;
+    return scene::numbered(
+        labels_.try_emplace(topic, story, topic).first->second.of(record, names));
 }
 
 std::string Words::condition(std::string_view node) const {

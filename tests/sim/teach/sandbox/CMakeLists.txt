@@ -1,18 +1,12 @@
 brokerscope_test(sim/teach/sandbox
-    SOURCES causes_test.cpp continued_test.cpp picture_test.cpp random_actions_test.cpp sandbox_test.cpp
+    SOURCES causes_test.cpp picture_test.cpp random_actions_test.cpp sandbox_test.cpp
             saved_test.cpp score_test.cpp
-    DEPENDS sim/teach/sandbox/continued sim/teach/lesson/play
-            sim/teach/sandbox/screen sim/teach/sandbox/model sim/run sim/scenario
+    DEPENDS sim/teach/sandbox/screen sim/teach/sandbox/model sim/run sim/scenario
     LIBRARIES fmt::fmt)
 
 add_test(NAME sandbox.twenty_thousand_actions
     COMMAND test_sim_teach_sandbox --gtest_also_run_disabled_tests --gtest_filter=*twenty_thousand*)
 set_tests_properties(sandbox.twenty_thousand_actions PROPERTIES LABELS sweep TIMEOUT 3600)
-foreach(part all_lesson_steps all_scenarios)
-    add_test(NAME sandbox.continues.${part}
-        COMMAND test_sim_teach_sandbox --gtest_also_run_disabled_tests --gtest_filter=*${part})
-    set_tests_properties(sandbox.continues.${part} PROPERTIES LABELS sweep TIMEOUT 3600)
-endforeach()
 add_test(NAME sandbox.score COMMAND test_sim_teach_sandbox --gtest_filter=SandboxScore.*)
 set_tests_properties(sandbox.score PROPERTIES LABELS sweep TIMEOUT 3600
     ENVIRONMENT "BROKERSCOPE_FIRST_SEED=1001;BROKERSCOPE_RUNS=1000")

@@ -44,7 +44,7 @@ TEST_F(SandboxPicture, by_hand_only_the_users_records_are_sent) {
     wait(10);
     EXPECT_EQ(score("sent"), 1);
     press({"button:score:processed"});
-    EXPECT_THAT(texts(), HasSubstr("Record A is number 1 of producer-1. Its key is “alice”."));
+    EXPECT_THAT(texts(), HasSubstr("Record #1 is number 1 of producer-1. Its key is “alice”."));
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
     EXPECT_TRUE(
         break_it(screen.sandbox().deployment().setup(), [](auto, auto) { return true; }).found);

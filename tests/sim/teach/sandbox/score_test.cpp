@@ -8,6 +8,8 @@ namespace brokerscope::tests {
 namespace {
 
 using namespace sim::sandbox;
+using sim::Score;
+using sim::Scores;
 
 /// Sends and faults at random. Then every node gets back, and the cluster settles.
 Sandbox settled_sandbox(std::uint64_t seed) {

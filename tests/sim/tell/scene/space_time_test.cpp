@@ -43,6 +43,25 @@ TEST_F(SpaceTimeTest, a_lost_answer_ends_half_way_and_the_second_try_says_so) {
     EXPECT_NE(named(later, "Produce 3, try 2: shop → broker-1"), nullptr);
 }
 
+TEST_F(SpaceTimeTest, a_lost_message_ends_on_no_lifeline) {
+    // Broker 1's lifeline lies halfway between the producer and the leader.
+    auto scenario = scenario::load_file(source_path("scenarios/duplicates/dup-lost-response.yaml"),
+                                        {.sets = {"cluster.topics.orders.replicas=[[2, 1, 3]]"}});
+    ASSERT_TRUE(scenario);
+    Film far(Recording::make(std::move(*scenario)));
+    const Moment moment = far.behind("batch.retried");
+    const DrawList list = space_time(moment, look, story_up_to(far, moment));
+    const auto lost = std::ranges::find(list.entities, "lost", &Entity::description);
+    ASSERT_NE(lost, list.entities.end());
+    const auto arrow = std::ranges::find(list.items, lost - list.entities.begin(), &Item::entity);
+    ASSERT_NE(arrow, list.items.end());
+    for (const Entity& node : list.entities) {
+        if (node.kind != EntityKind::node) continue;
+        const double lifeline = node.bounds.x + node.bounds.width / 2;
+        EXPECT_GT(std::abs(arrow->points.back().x - lifeline), 20) << node.name;
+    }
+}
+
 TEST_F(SpaceTimeTest, the_labels_of_responses_are_not_cut) {
     const DrawList list = picture(film.behind("batch.acknowledged", 3));
     int responses = 0;

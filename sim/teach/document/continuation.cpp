@@ -1,0 +1,83 @@
+#include "sim/teach/document/continuation.h"
+
+#include "core/base/assert.h"
+#include "sim/scenario/encoding.h"
+#include "sim/scenario/load.h"
+#include "sim/scenario/writer.h"
+#include "sim/teach/document/text_edits.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// The version, the behavior level (from version 2 on), the time, the event and the layers follow.
+constexpr std::string_view continuation_marker = "\n# sandbox-continues ";
+constexpr core::Duration headroom = core::seconds(150);
+
+void add_fault_at(scenario::Scenario& story, core::Instant time, scenario::Action action) {
+    scenario::Fault& fault = story.faults.emplace_back();
+    fault.trigger = scenario::AtInstant{.at = time};
+    fault.action = std::move(action);
+}
+
+}  // namespace
+
+Continuation continuation_of(const Recording& recording, core::Instant time,
+                             trace::EventId cursor) {
+    ASSERT(!recording.was_served());
+    scenario::Scenario story = recording.scenario();
+    story.faults.insert(story.faults.end(), recording.edits().begin(), recording.edits().end());
+    story.expect = {};
+    // The continued run does not settle, so whatever settling has done by now becomes a fault.
+    TraceReader reader(recording.store());
+    std::optional<trace::EventId> settled;
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (const auto* entered = std::get_if<trace::RunPhase>(&event.payload);
+            entered != nullptr && entered->phase > trace::Phase::story && !settled) {
+            settled = event.id;
+            story.duration = std::max(event.time - core::Instant{}, core::seconds(1));
+        }
+        if (!settled) continue;
+        if (event.id > cursor || event.time > core::Instant{} + story.duration) break;
+        const auto* ended = std::get_if<trace::FaultEnded>(&event.payload);
+        if (const scenario::Fault* fault = ended != nullptr ? story.fault(ended->fault) : nullptr)
+            add_fault_at(story, event.time,
+                         {scenario::Heal{
+                             scenario::name_of(*fault, static_cast<std::size_t>(ended->fault))}});
+    }
+    if (settled && *settled <= cursor) cursor = trace::no_event;
+    // The audit is an event that the main phase never sees.
+    story.until = scenario::EventMatch{.kind = trace::kind_index("audit.ended").value_or(0),
+                                       .written_kind = "audit.ended"};
+    story.duration =
+        std::max(story.duration, core::seconds(time.ns / core::seconds(1).ns) + headroom);
+    return {scenario::to_yaml(story, {.behavior_level = !recording.edits().empty()}), time, cursor};
+}
+
+std::optional<Continuation> parse_continuation(std::string_view file) {
+    Continuation read{scenario::decode_text(file).text, {}};
+    const std::size_t start = read.text.rfind(continuation_marker);
+    if (start == std::string::npos) return std::nullopt;
+    const std::string line = read.text.substr(start, read.text.find('\n', start + 1) - start);
+    read.text.erase(start, line.size());
+    std::istringstream fields(line.substr(continuation_marker.size()));
+    int version = 0;
+    std::int64_t level = core::number_of(core::BehaviorLevel::release_0_3);
+    if (!(fields >> version) || version < 1 || version > 2) return std::nullopt;
+    if (version == 2) fields >> level;
+    if (!core::behavior_level_from(level) || !(fields >> read.time.ns >> read.event.value) ||
+        read.time.ns < 0 || read.time.ns > INT64_MAX / 2)
+        return std::nullopt;
+    for (std::string word; fields >> word;) read.layers.push_back(word);
+    read.text = with_setting_in_text(read.text, fmt::format(R"("behavior.level"={})", level))
+                    .value_or(read.text);
+    return read;
+}
+
+}  // namespace brokerscope::sim

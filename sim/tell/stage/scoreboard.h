@@ -1,0 +1,26 @@
+#pragma once
+// The account of records as an equation, followed by the duplicates, reorderings and other
+// findings. Each number is the button `button:score:ID`.
+
+#include "sim/judge/view/scores.h"
+#include "sim/tell/scene/harm_words.h"
+#include "sim/tell/stage/marks.h"
+
+#include <span>
+
+namespace brokerscope::sim::stage {
+
+inline constexpr double scoreboard_height = 56;
+
+Bilingual title_of(Score score);
+
+/// In a low `rect`, its number and its name share a line.
+void draw_score(Marks& pad, Rect rect, const Scores& scores, Score score);
+/// It ends at the right edge of `area`, and returns where it starts. Where it is narrow, the zeros
+/// go first. With `hides_zeros`, those after the equation go as soon as it is crowded.
+double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
+                       std::span<const scene::OtherHarm> others = {}, bool hides_zeros = false);
+/// In two lines, for a phone. Returns where it ends.
+double stack_scoreboard(Marks& pad, Rect area, const Scores& scores);
+
+}  // namespace brokerscope::sim::stage

@@ -1,0 +1,149 @@
+// Every run is a document with the same tools: settings, search, finding and sharing.
+
+#include "gui/audit/audit_page.h"
+#include "gui/editor/editing.h"
+#include "gui/panels/problems_panel.h"
+#include "gui/sandbox/sandbox_page.h"
+#include "tests/gui/support/scripted_window.h"
+#include "tests/support/paths.h"
+
+#include <QComboBox>
+#include <QFile>
+#include <QMenu>
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+class Documents : public testing::Test, public ScriptedWindow {
+protected:
+    Documents() { lines({"resize 1366x768"}); }
+    void open(const std::string& file) {
+        line(u"open "_s + gui::toQt(source_path("tests/inputs/files/screen/") + file));
+    }
+    std::string score(const std::string& name) {
+        gui::Canvas& canvas =
+            window.sandbox() != nullptr ? *window.sandbox() : window.world().stage();
+        const sim::scene::Entity* found = canvas.list().find("button:score:" + name);
+        return found != nullptr ? found->description : "";
+    }
+    bool has(const std::string& entity) {
+        return !window.world().stage().placeOf(entity).isEmpty();
+    }
+    bool is_on(const QString& tab) { return window.commands().find(tab)->isChecked(); }
+};
+
+TEST_F(Documents, the_sandbox_keeps_its_names_score_and_tab_with_the_problems_open) {
+    window.showSandbox();
+    lines({"click button:break", "wait 30s", "click button:score:lost",
+           "expect Record #5 was acked", "click button:explain", "click button:trace",
+           "expect 1 acknowledged record lost", "expect #5", "refuse met the scenario"});
+    EXPECT_EQ(score("lost"), "1");
+    EXPECT_TRUE(is_on(u"sandbox"_s));
+    EXPECT_FALSE(is_on(u"door-library"_s));
+    lines({"expect Back to live", "click button:sandbox"});
+    EXPECT_NE(window.sandbox(), nullptr);
+}
+
+TEST_F(Documents, the_sandbox_has_every_fault_and_every_setting) {
+    window.showSandbox();
+    lines({"wait 8s", "key Space"});
+    const std::string sent = score("sent");
+    lines({"click node:broker-2 right", "choose All faults…", "expect disk"});
+    QApplication::activePopupWidget()->close();
+    window.activateWindow();
+    EXPECT_EQ(score("sent"), sent);
+    lines({"click button:sandbox", "click button:edit", "type unclean orders",
+           "click widget:setting:cluster.topics.orders.config.unclean.leader.election.enable",
+           "type true", "key Return"});
+    EXPECT_TRUE(window.editing().text().contains(u"unclean.leader.election.enable: true"_s));
+    EXPECT_EQ(score("sent"), sent) << "it stays at the same moment";
+}
+
+TEST_F(Documents, a_setting_fixes_the_loss_and_is_undone) {
+    open("marketplace.yaml");
+    lines({"click button:edit", "click tab:editTabs:0", "click widget:settingFilter",
+           "type cashier acks", "expect Who must have a record",
+           "click widget:setting:clients.cashier.producer.acks", "key Ctrl+A", "type some",
+           "key Return", "expect expected one of"});
+    EXPECT_FALSE(workspace.canUndo());
+    lines({"key Ctrl+A", "type all", "key Return"});
+    EXPECT_EQ(score("lost"), "0");
+    lines({"click button:undo"});
+    EXPECT_EQ(score("lost"), "3");
+    lines({"click widget:newName", "type reports", "click button:addConsumer",
+           "click button:zoom-out"});
+    EXPECT_TRUE(has("node:reports"));
+}
+
+TEST_F(Documents, a_failing_cell_opens_its_minimized_run_on_its_problem) {
+    lines({"open loss-acks1-crash", "key F3", "expect at-least-once fails in", "expect Never tried",
+           "expect own faults were left out", "click button:failure-1",
+           "expect Cause:", "expect In the branch"});
+    EXPECT_NE(score("lost"), "0");
+    EXPECT_EQ(workspace.branches().size(), 2U);
+}
+
+TEST_F(Documents, a_record_is_found_by_its_value_and_the_stage_zooms_in_steps) {
+    open("marketplace.yaml");
+    lines({"click button:find", "type order 17", "expect 2 matches", "key Return",
+           "expect partition"});
+    window.activateWindow();
+    EXPECT_EQ(workspace.followed(), "checkout/17");
+    EXPECT_FALSE(has("node:cashier"));
+    lines({"click button:zoom:orders"});
+    EXPECT_TRUE(has("partition:orders/0") && has("partition:orders/2") &&
+                !has("partition:clicks/0"));
+    lines({"click button:zoom-out", "click button:zoom:clicks", "key V", "key L"});
+    EXPECT_TRUE(has("partition:clicks/0") && !has("partition:clicks/1"));
+}
+
+TEST_F(Documents, a_lesson_becomes_a_document_that_is_kept_without_a_file) {
+    lines({"lesson once-or-twice", "wait paused"});
+    const sim::Position stop = workspace.playback()->position();
+    lines({"click button:edit", "expect Topic orders", "click button:share"});
+    EXPECT_EQ(workspace.playback()->position(), stop);
+    lines({"type example.org", "expect #at=", "expect &text=", "key Escape"});
+    window.activateWindow();
+    window.editing().setKeeps(true);
+    lines({"click button:continue", "key End", "seek 20s", "click button:send",
+           "open life-of-a-record"});
+    const QString kept = workspace.settings().text(u"recent"_s).section(u'\n', 0, 0);
+    line(u"open "_s + kept);
+    EXPECT_EQ(workspace.recording().report().counts.sent, 6);
+}
+
+TEST_F(Documents, a_continued_sandbox_of_an_earlier_release_opens_at_the_next_start) {
+    QFile file(gui::toQt(source_path("tests/compat/4fb680f/sandbox/continued.yaml")));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    workspace.settings().set(u"sandbox/continued"_s, QString::fromUtf8(file.readAll()));
+    window.openKeptContinuation();
+    lines({"wait idle"});
+    EXPECT_EQ(workspace.playback()->time().ns, 200'416'641);
+    EXPECT_EQ(workspace.settings().text(u"sandbox/continued"_s), QString());
+    lines({"click button:close"});
+    EXPECT_NE(window.sandbox(), nullptr);
+}
+
+TEST_F(Documents, the_audit_finds_a_loss_and_shows_it) {
+    lines({"click button:door-audit", "click button:auditRun", "expect Paste or add",
+           "click widget:auditText", "type acks=1", "click button:auditRun", "expect acks=all"});
+    auto* page = window.findChild<gui::AuditPage*>();
+    Q_EMIT page->findChild<QComboBox*>(u"auditWatch"_s)->activated(0);
+    lines({"wait idle", "expect Cause:", "click button:door-audit", "expect Save the report",
+           "click widget:auditText", "type 1", "refuse Save the report"});
+}
+
+TEST_F(Documents, the_library_opens_before_it_is_read_and_every_menu_fits_a_low_screen) {
+    window.showStartPage();
+    window.commands().find(u"door-library"_s)->trigger();
+    EXPECT_EQ(window.findChild<QWidget*>(u"cardPicture"_s), nullptr);
+    lines({"wait idle"});
+    EXPECT_GT(window.findChildren<QWidget*>(u"cardPicture"_s).size(), 100);
+    for (const QMenu* menu : window.findChildren<QMenu*>())
+        EXPECT_LE(menu->sizeHint().height(), 540) << gui::fromQt(menu->title());
+}
+
+}  // namespace
+}  // namespace brokerscope::tests

@@ -1,0 +1,89 @@
+// A document in a browser: its settings, its text, its search, and finding a record.
+
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import zlib from 'node:zlib'
+import {
+  assertFits, button, described, download, entity, phone, press, root, runTests, shoot, startSite,
+} from './site.mjs'
+
+const site = await startSite('once-or-twice')
+const laptop = { viewport: { width: 1366, height: 768 } }
+const shop = '# As in production.\n' + fs.readFileSync(`${root}/tests/inputs/files/screen/marketplace.yaml`, 'utf8')
+const link = `#text=${zlib.deflateRawSync(shop).toString('base64url')}`
+const lost = (page, count) => described(page, 'button:score:lost', new RegExp(`\\b${count}$`))
+
+await runTests(site, {
+  'a setting fixes the loss, and survives a reload with the comments': () =>
+    site.visit(link, laptop, async page => {
+      await page.locator('.fix').waitFor()
+      await shoot(page, 'document')
+      await button(page, 'Edit').click()
+      await page.getByRole('searchbox').fill('cashier acks')
+      const acks = page.getByLabel('Producer cashier: acks')
+      await acks.fill('some')
+      await acks.press('Enter')
+      await page.getByRole('alert').filter({ hasText: 'acks' }).waitFor()
+      await acks.fill('all')
+      await acks.press('Enter')
+      await lost(page, 0)
+      await page.waitForFunction(before => !location.hash.includes(before), link.slice(1))
+      await shoot(page, 'settings')
+      await page.reload()
+      await lost(page, 0)
+      const saved = await download(page, async () => {
+        await button(page, 'Save…').click()
+        await page.locator('.entry', { hasText: /^Scenario/ }).click()
+      })
+      assert.equal(fs.readFileSync(saved, 'utf8'), shop.replace('acks: 1', 'acks: all'))
+      await page.getByRole('link', { name: 'Library' }).click()
+      await button(page, 'Continue: Three topics').click()
+      await lost(page, 0)
+    }),
+
+  'the text editor is loaded on demand, completes keys and marks errors': () =>
+    site.visit(link, laptop, async page => {
+      await lost(page, 3)
+      assert.ok(!site.sent.has('/course/text_editor.js'))
+      await button(page, 'Edit').click()
+      await button(page, 'Text').click()
+      await page.locator('.cm-line', { hasText: 'acks: 1' }).click()
+      await page.keyboard.press('End')
+      await page.keyboard.press('ArrowLeft')
+      await page.keyboard.type(', retr', { delay: 30 })
+      await page.locator('.cm-completionInfo', { hasText: 'How often a batch' }).waitFor()
+      await button(page, /^Line 17/).waitFor()
+      await shoot(page, 'text')
+      await page.keyboard.press('Enter')
+      await page.keyboard.type('3')
+      await button(page, /^Line 17/).waitFor({ state: 'detached' })
+      await press(page, 'button:undo')
+      await page.locator('.cm-line', { hasText: 'retries' }).waitFor({ state: 'detached' })
+    }),
+
+  'a record is found by its value, on a phone too': () => site.visit(link, phone, async page => {
+    await page.locator('.fix').waitFor()
+    await assertFits(page)
+    await shoot(page, 'document-phone')
+    await press(page, 'button:find')
+    await page.getByRole('textbox').fill('order 17')
+    await page.keyboard.press('Enter')
+    await page.locator('.entry', { hasText: 'processed once (ledger)' }).click()
+    await entity(page, 'node:checkout').waitFor()
+  }),
+
+  'a failing cell of the search opens its minimized run': () =>
+    site.visit('#text=' + zlib.deflateRawSync(`scenario: shop
+title: Shop
+cluster: {topics: {orders: {replicas: [[1, 2, 3]]}}}
+clients: {shop: {producer: {acks: 1}, send: {topic: orders, count: 4, every: 100ms}}}
+expect: {}`).toString('base64url'), laptop, async page => {
+      await button(page, 'Search for other failures').click()
+      await page.getByText(/at-least-once fails in/).waitFor()
+      await button(page, 'Stop').click()
+      await page.locator('.search td button').first().click()
+      await page.locator('.cause').waitFor()
+      await page.getByText('Before the last change').waitFor()
+      await shoot(page, 'search')
+    }),
+})
