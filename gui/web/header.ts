@@ -15,7 +15,9 @@ export interface HeaderCommands {
   lookChanged(): void
 }
 
-export function showHeader(header: HTMLElement, current: Tab, commands: HeaderCommands): void {
+export function showHeader(
+  header: HTMLElement, current: Tab, commands: HeaderCommands, bar?: HTMLElement,
+): void {
   const tabs: [Tab, string][] = [
     ['sandbox', say('Sandbox', '沙盒')], ['course', say('Course', '课程')],
     ['library', say('Library', '场景库')], ['audit', say('Audit', '审计')]]
@@ -44,5 +46,5 @@ export function showHeader(header: HTMLElement, current: Tab, commands: HeaderCo
     h('span', 'brand', h('img', { src: 'icon.svg', alt: '' }), h('b', 'wide-only', 'Brokerscope')),
     h('nav', '', ...tabs.map(([tab, name]) =>
       h('a', { href: `#${tab}`, ariaCurrent: tab === current ? 'page' : null }, name))),
-    more, tools)
+    bar, more, tools)
 }

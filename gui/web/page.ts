@@ -4,6 +4,8 @@ import type { Stage } from './stage.js'
 
 export interface Page {
   element: HTMLElement
+  /** Its title and commands, if they stand in the header so that the stage gets their height. */
+  readonly heading?: HTMLElement
   /** For the header's menu. */
   readonly commands?: HTMLElement[]
   stage?: Stage

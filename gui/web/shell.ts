@@ -207,7 +207,7 @@ export class Shell implements App {
         if (this.place) this.showPlace(this.place)
         else void this.follow(this.fragment)
       },
-    })
+    }, page.heading)
     this.header.after(page.element)
     page.element.tabIndex = -1
     if (!look.isSlide) page.element.focus() // the deck keeps its keys

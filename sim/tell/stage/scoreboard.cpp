@@ -129,13 +129,16 @@ double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
     for (const Score score : {Score::duplicated, Score::out_of_order})
         terms.push_back(term_of(pad, scores, score));
     for (const scene::OtherHarm& other : others) terms.push_back(term_of(other));
-    if (hides_zeros &&
-        least_width(pad, terms) + 16 * static_cast<double>(terms.size()) > area.width)
+    const auto is_cramped = [&] {
+        return hides_zeros &&
+               least_width(pad, terms) + 16 * static_cast<double>(terms.size()) > area.width;
+    };
+    if (is_cramped())
         std::erase_if(terms, [](const ScoreTerm& one) {
             return one.is_zero() && one.before.empty() && one.id != "sent";
         });
     const auto is_too_wide = [&] { return least_width(pad, terms) > area.width; };
-    for (std::size_t i = terms.size(); i-- > 2 && is_too_wide();)
+    for (std::size_t i = terms.size(); i-- > 2 && (is_too_wide() || is_cramped());)
         if (terms[i].is_zero()) terms.erase(terms.begin() + static_cast<std::ptrdiff_t>(i));
     // Harm matters more than an equation, and a part of that would be wrong.
     if (is_too_wide() &&
