@@ -135,6 +135,10 @@ void MainWindow::addPaceCommands() {
     add(run, u"express"_s, {"Fast-forward", "快进"}, {Qt::Key_E}, express,
         {.enabled = is_open,
          .checked = [this] { return open() && workspace_.playback()->express(); }});
+    add(run, u"realTime"_s, {"Play in real time", "按真实时间播放"}, {Qt::Key_T},
+        [this] { workspace_.playback()->set_real_time(!workspace_.playback()->real_time()); },
+        {.enabled = is_open,
+         .checked = [this] { return open() && workspace_.playback()->real_time(); }});
     add(CommandGroup::act, u"undo"_s, {"Undo", "撤销上一个操作"}, {Qt::CTRL | Qt::Key_Z},
         [this] { sandbox() != nullptr ? sandbox()->press("button:undo") : workspace_.undo(); },
         {.enabled = [this] {
@@ -318,7 +322,7 @@ void MainWindow::nestMenus() {
     commands_.nest({"Class", "课堂"}, {"ownLessons", "noOwnLessons", "studentId", "saveAnswers"});
     commands_.nest({"Go to", "前往"},
                    {"start", "end", "goto", "nextOf", "previousOf", "cause", "effect"});
-    commands_.nest({"Speed", "速度"}, {"slower", "faster", "pace", "express"});
+    commands_.nest({"Speed", "速度"}, {"slower", "faster", "pace", "express", "realTime"});
     commands_.nest({"Lesson", "课程"}, {"beginLesson", "stopHere", "goOn", "goBack", "hint",
                                         "impossible", "leaveLesson"});
     commands_.nest({"Picture", "画面"}, {"viewStage", "viewLogs", "viewSpaceTime", "viewLoad",

@@ -102,6 +102,7 @@ void Workspace::use(RecordingPtr recording, std::optional<core::Instant> time) {
     auto next = std::make_unique<Playback>(std::move(recording));
     next->setHopSeconds(playback_ ? playback_->hopSeconds()
                                   : settings_.number(speed_key, Playback::hop_seconds_default));
+    next->set_real_time(playback_ && playback_->real_time());
     next->setReducedMotion(reduced_motion_);
     next->setTimer(!manual_time_);
     if (time) next->seek(*time);

@@ -41,7 +41,10 @@ RunScreen::RunScreen(RecordingPtr recording, const Context& context)
 
 void RunScreen::show_branch(core::Instant time) {
     auto next = std::make_unique<Reel>(branches_.current().recording);
-    if (reel_ != nullptr) next->set_hop_seconds(reel_->hop_seconds());
+    if (reel_ != nullptr) {
+        next->set_hop_seconds(reel_->hop_seconds());
+        next->set_real_time(reel_->real_time());
+    }
     next->set_reduced_motion(context_.reduces_motion);
     if (time > next->start()) next->seek(time);
     reel_ = std::move(next);

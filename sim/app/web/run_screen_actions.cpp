@@ -46,6 +46,10 @@ Json RunScreen::views() const {
     entries.insert(entries.begin() + 1,
                    Json{{"text", context_.say({"Replicas and offsets", "副本和偏移量"})},
                         {"request", {{"do", "replicas"}}}});
+    entries.push_back(
+        {{"text", reel_->real_time() ? context_.say({"Play at the story's pace", "按情节调整节奏"})
+                                     : context_.say({"Play in real time", "按真实时间播放"})},
+         {"request", {{"do", "press"}, {"entity", "button:real-time"}}}});
     return {
         {"choose", {{"title", context_.say({"View", "视图"})}, {"entries", std::move(entries)}}}};
 }

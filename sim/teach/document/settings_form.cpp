@@ -134,6 +134,20 @@ private:
         }
     }
 
+    /// What the brokers' settings say about a topic's setting; empty if nothing.
+    std::string from_brokers(std::string_view name) const {
+        const scenario::Settings& config = story_.cluster.config;
+        if (const auto same = config.find(core::config_synonym(ConfigRole::broker, name));
+            same != config.end())
+            return same->second;
+        // Another unit, such as hours, is clear only with its name.
+        std::string others;
+        for (const auto& [other, value] : config)
+            if (core::config_synonym(ConfigRole::topic, other) == name)
+                others += (others.empty() ? "" : ", ") + other + "=" + value;
+        return others;
+    }
+
     void add_kafka(ConfigRole role, const std::string& path, const scenario::Settings& own,
                    std::string_view profile) {
         const bool is_client = role == ConfigRole::producer || role == ConfigRole::consumer;
@@ -152,10 +166,9 @@ private:
                                .path = below(path, name),
                                .meaning = meaning_of(role, key.name, say_.language())};
             const auto holds = all.find(key.name);
-            const auto inherited = story_.cluster.config.find(
-                role == ConfigRole::topic ? core::config_synonym(role, key.name) : "");
-            if (inherited != story_.cluster.config.end() && !own.contains(key.name))
-                field.fallback = inherited->second;
+            const std::string inherited = role == ConfigRole::topic ? from_brokers(key.name) : "";
+            if (!inherited.empty() && !own.contains(key.name))
+                field.fallback = inherited;
             else if (holds != all.end() && written == names.end())
                 field.fallback = holds->second;
             for (const auto word : std::views::split(key.choices, '|'))

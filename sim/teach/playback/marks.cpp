@@ -121,15 +121,16 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
 }
 
 stage::Transport transport_of(const Playhead& playhead, scene::TimelineState timeline) {
-    return {
-        .timeline = std::move(timeline),
-        .is_playing = playhead.playing(),
-        .is_at_start = playhead.at_start(),
-        .is_at_end = playhead.at_end(),
-        .speed = playhead.express() ? 0 : Playhead::hop_seconds_default / playhead.hop_seconds(),
-        .pace = playhead.skipping() || playhead.hurries() ? " ▶▶"
-                : playhead.in_slow_motion()               ? " ×⅓"
-                                                          : ""};
+    using Clock = stage::Transport::Clock;
+    return {.timeline = std::move(timeline),
+            .is_playing = playhead.playing(),
+            .is_at_start = playhead.at_start(),
+            .is_at_end = playhead.at_end(),
+            .speed = playhead.express() ? 0 : playhead.speed(),
+            .clock = playhead.real_time()        ? Clock::real
+                     : playhead.skipping()       ? Clock::skipping
+                     : playhead.in_slow_motion() ? Clock::slow
+                                                 : Clock::ordinary};
 }
 
 bool press_transport(Playhead& playhead, const scene::TimelineState& timeline,
@@ -148,6 +149,8 @@ bool press_transport(Playhead& playhead, const scene::TimelineState& timeline,
         playhead.slower();
     } else if (entity == "button:faster") {
         playhead.faster();
+    } else if (entity == "button:real-time") {
+        playhead.set_real_time(!playhead.real_time());
     } else if (entity == "button:speed" && playhead.express()) {
         playhead.set_express(false);
     } else if (entity == "button:speed") {

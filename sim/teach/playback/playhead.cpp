@@ -54,13 +54,31 @@ void Playhead::find_visible() {
     std::array<bool, trace::kind_count> seen{};
     for (std::size_t place = first_place_; place < reader_.size(); ++place) {
         const trace::Event& event = reader_.at(place);
-        if (scene::is_visible(event)) visible_.push_back(static_cast<std::uint32_t>(place));
+        if (scene::is_visible(event)) {
+            visible_.push_back(static_cast<std::uint32_t>(place));
+            add_activity(event);
+        }
+        if (std::holds_alternative<trace::FaultFired>(event.payload)) faults_.push_back(event.time);
         bool& known = seen[event.payload.index()];
         if (!known && scene::is_notable(event)) {
             known = true;
             first_notables_.push_back(event.time);
         }
     }
+}
+
+void Playhead::add_activity(const trace::Event& event) {
+    core::Instant to = event.time;
+    if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
+        // After two hops, a message that is held back stands still.
+        to = event.time + 2 * hop_;
+        const Flight* flight = recording_->flights().find(sent->message);
+        if (flight != nullptr && flight->end != FlightEnd::none) to = std::min(to, flight->ended);
+    }
+    if (activities_.empty() || event.time > activities_.back().to)
+        activities_.push_back({event.time, to});
+    else
+        activities_.back().to = std::max(activities_.back().to, to);
 }
 
 core::Instant Playhead::time_limit() const {
@@ -168,10 +186,8 @@ void Playhead::put(std::size_t place, core::Instant time) {
 bool Playhead::jump(std::size_t place, core::Instant time) {
     pause();
     const Position before = position();
-    const bool was_skipping = skipping_;
-    skipping_ = false;
     put(place, time);
-    if (position() == before && !was_skipping) return false;
+    if (position() == before) return false;
     on_moved();
     return true;
 }
@@ -259,7 +275,6 @@ void Playhead::set_horizon(const Position& horizon) {
                        ? first_place_
                        : reader_.lower_bound(trace::EventId{horizon.event.value + 1});
     place_limit_ = std::max(place_limit_, first_place_);
-    skipping_ = false;
     if (place_ > place_limit_ || time_ > time_limit()) jump(place_limit_, time_limit());
 }
 

@@ -9,6 +9,7 @@
 #include "sim/judge/view/history_writer.h"
 #include "sim/judge/view/view_timeline.h"
 #include "sim/session/recording.h"
+#include "sim/teach/playback/story_clock.h"
 #include "sim/tell/scene/load_chart.h"
 #include "sim/tell/scene/moment.h"
 #include "sim/tell/scene/ownership.h"
@@ -102,27 +103,30 @@ public:
     /// Plays to `stop`, which becomes the horizon, at `pace` times the ordinary speed, and pauses
     /// there with `on_reached_stop`.
     void play_to(const Position& stop, double pace = 1);
-    /// Play then speeds up as far as needed to reach the last of these times within about 40 s at
-    /// the default speed. Each gets an equal share of that. A short run keeps its pace. Pre: they
-    /// ascend.
+    /// At the default speed, Play then reaches the first of these times within 25 s and the end
+    /// within a minute, and slows down around them. The most important come first. Until this is
+    /// called, Play skips only quiet time.
     void set_landmarks(std::vector<core::Instant> times);
-    /// On the way to a landmark, faster than the speed says.
-    bool hurries() const { return leg_end_ && pace_ > 1; }
     /// What one hop (the scenario's usual link latency) takes on the screen, in seconds.
     double hop_seconds() const { return hop_seconds_; }
     void set_hop_seconds(double seconds);
+    /// 1 by default.
+    double speed() const { return hop_seconds_default / hop_seconds_; }
     void slower() { set_hop_seconds(hop_seconds_ * 2); }
     void faster() { set_hop_seconds(hop_seconds_ / 2); }
     void default_speed() { set_hop_seconds(hop_seconds_default); }
     /// The whole story in four seconds, whatever happens.
     void set_express(bool express);
     bool express() const { return express_; }
+    /// A uniform clock: at speed 1, a second of the run takes a second. `play_to` ignores it.
+    void set_real_time(bool is_real);
+    bool real_time() const { return is_real_time_ && !to_stop_; }
     /// The cursor goes from one visible event to the next at the same pace; nothing glides.
     void set_reduced_motion(bool reduced);
-    /// Passing a gap in which nothing visible happens: ▶▶ beside the true clock.
-    bool skipping() const { return skipping_; }
-    /// Near the first notable event of its kind in this run.
-    bool in_slow_motion() const { return slow_; }
+    /// Passing quiet time, or routine traffic faster than it can be followed.
+    bool skipping() const { return pace() == StoryClock::Pace::skipping; }
+    /// Near a landmark, a fault, or the first notable event of its kind in this run.
+    bool in_slow_motion() const { return pace() == StoryClock::Pace::slow; }
     /// Virtual seconds that pass in a second on the screen, as things are now.
     double rate() const;
     /// The virtual length of a hop.
@@ -143,20 +147,17 @@ protected:
     virtual void on_reached_stop() {}
 
 private:
-    struct Stretch;
-
     void put(std::size_t place, core::Instant time);
     bool jump(std::size_t place, core::Instant time);
     core::Instant time_limit() const;
     void find_visible();
-    void stop();
-    Stretch stretch();
-    bool something_flies() const;
-    core::Instant next_visible_time() const;
+    void add_activity(const trace::Event& event);
     core::Duration virtually(double seconds) const;
-    void run_express(double seconds);
-    std::vector<double> gaps_until(core::Instant end, double hop_seconds);
-    void plan_leg();
+    StoryClock plan(core::Instant from, double pace,
+                    std::vector<StoryClock::Section> sections) const;
+    void plan_story();
+    const StoryClock* running_clock() const;
+    StoryClock::Pace pace() const;
 
     std::shared_ptr<const Recording> recording_;
     TraceReader reader_;
@@ -165,6 +166,8 @@ private:
     StoredHistory history_;
     std::vector<std::uint32_t> visible_;         // places of what a person steps to, ascending
     std::vector<core::Instant> first_notables_;  // of the first event of each notable kind
+    std::vector<core::Instant> faults_;
+    std::vector<StoryClock::Activity> activities_;
     std::size_t place_ = 0;
     std::size_t first_place_ = 0;
     std::size_t place_limit_ = 0;  // by the horizon
@@ -175,18 +178,15 @@ private:
     core::Instant furthest_;
     std::optional<Position> horizon_;
     bool to_stop_ = false;
-    std::vector<core::Instant> landmarks_;
-    std::optional<core::Instant> leg_end_;  // the landmark that `pace_` is for
+    std::optional<std::vector<core::Instant>> landmarks_;
+    std::optional<StoryClock> story_clock_;  // planned when it is first needed
+    std::optional<StoryClock> stop_clock_;   // of `play_to`
     core::Duration hop_;
     double hop_seconds_ = hop_seconds_default;
-    double pace_ = 1;
     bool playing_ = false;
     bool express_ = false;
-    bool skipping_ = false;
-    bool slow_ = false;
+    bool is_real_time_ = false;
     bool reduced_motion_ = false;
-    core::Instant skip_end_;
-    double skip_rate_ = 0;
     std::optional<std::vector<scene::LoadPoint>> load_;
     std::optional<scene::Ownership> ownership_;
     std::vector<trace::Event> lately_;

@@ -213,26 +213,28 @@ stage::Options Problems::staging() const {
     return options;
 }
 
-std::vector<core::Instant> Problems::landmarks() const {
-    std::vector<core::Instant> times{recording_->end()};
-    if (!chosen_) return times;
+core::Instant Problems::time_of(trace::EventId event) const {
     TraceReader reader(recording_->store());
-    if (const std::size_t place = reader.lower_bound(event()); place < reader.size()) {
-        // A few messages more, so that the problem itself is not passed in a hurry.
-        const core::Duration hop = recording_->scenario().cluster.network.latency.first;
-        const core::Instant time = reader.at(place).time;
-        times.insert(times.end(), {time, time + (hop * 4)});
-    }
+    const std::size_t place = reader.lower_bound(event);
+    return place < reader.size() ? reader.at(place).time : recording_->end();
+}
+
+std::vector<core::Instant> Problems::landmarks() const {
+    std::vector<core::Instant> times;
+    if (chosen_) times.push_back(time_of(event()));
     if (diagnosis_)
         for (const Diagnosis::Step& step : diagnosis_->steps) times.push_back(step.time);
-    std::ranges::sort(times);
-    times.erase(std::ranges::unique(times).begin(), times.end());
+    for (const ListedProblem& one : list_)
+        if (one.event != trace::no_event) times.push_back(time_of(one.event));
     return times;
 }
 
 core::Instant Problems::replay_start() const {
+    core::Instant first = time_of(event());
+    if (diagnosis_)
+        for (const Diagnosis::Step& step : diagnosis_->steps) first = std::min(first, step.time);
     const core::Duration hop = recording_->scenario().cluster.network.latency.first;
-    return std::max(landmarks().front() - (hop * 2), core::Instant{});
+    return std::max(first - (hop * 2), core::Instant{});
 }
 
 std::optional<std::size_t> Problems::step_at(trace::EventId now) const {

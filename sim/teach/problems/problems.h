@@ -31,7 +31,7 @@ public:
     void set_diagnosis(Diagnosis diagnosis);
     void forget_diagnosis() { diagnosis_.reset(); }
 
-    /// What a replay has to reach, ascending: the chosen problem's steps, and the end of the run.
+    /// Where a replay slows down: at the chosen problem, at its steps, and at the other problems.
     std::vector<core::Instant> landmarks() const;
 
     // These are about the chosen problem. Pre: there is one.
@@ -53,6 +53,7 @@ private:
     std::optional<std::size_t> problem_of(const Harm& harm) const;
     const std::vector<std::string>& shown_records() const;
     const Harm* shown_harm() const;
+    core::Instant time_of(trace::EventId event) const;
 
     std::shared_ptr<const Recording> recording_;
     std::vector<ListedProblem> list_;

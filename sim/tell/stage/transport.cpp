@@ -35,11 +35,25 @@ std::vector<Button> leading_buttons(const Marks& pad, const Transport& transport
 std::vector<Button> trailing_buttons(const Marks& pad, const Transport& transport) {
     std::vector<Button> buttons;
     if (transport.can_undo) buttons.push_back({"undo", pad.say("Undo", "撤销")});
+    const std::string_view sign = transport.clock == Transport::Clock::skipping ? " ▶▶"
+                                  : transport.clock == Transport::Clock::slow   ? " ×⅓"
+                                                                                : "";
     buttons.push_back({"speed", transport.speed > 0 ? pad.say("Speed {:.2g}×{}", "速度 {:.2g}×{}",
-                                                              transport.speed, transport.pace)
+                                                              transport.speed, sign)
                                                     : pad.say("Fast-forward", "快进")});
     buttons.insert(buttons.end(), transport.more.begin(), transport.more.end());
     return buttons;
+}
+
+std::string clock_words(const Marks& pad, const Transport& transport) {
+    if (transport.speed == 0) return {};
+    switch (transport.clock) {
+        case Transport::Clock::skipping: return pad.say("skipping", "正在跳过");
+        case Transport::Clock::slow: return pad.say("slow motion", "慢动作");
+        case Transport::Clock::real: return pad.say("real time", "真实时间");
+        case Transport::Clock::ordinary: break;
+    }
+    return {};
 }
 
 }  // namespace
@@ -73,6 +87,12 @@ scene::DrawList draw(const Transport& transport, const scene::Look& look) {
     scene::Look line = look;
     line.size = {std::max(right - place.x - bar_gap, 1.0), first_row};
     scene::append(list, scene::timeline(transport.timeline, line), {place.x, 0});
+    if (const std::string words = clock_words(pad, transport); !words.empty()) {
+        const Rect above_time{right - 88, (first_row / 2) - 21, 80, 15};
+        pad.sketch.begin(EntityKind::mark, "mark:pace", above_time, words, {});
+        pad.sketch.text(above_time, words, pad.quiet(13, Align::right));
+        pad.sketch.end();
+    }
     if (is_narrow) {
         pad.button_row({side, first_row + 2, width - 2 * side, bar_button + 2}, buttons);
         return list;

@@ -7,14 +7,16 @@
 namespace brokerscope::sim::stage {
 
 struct Transport {
+    enum class Clock : std::uint8_t { ordinary, skipping, slow, real };
+
     scene::TimelineState timeline;
     bool is_playing = false;
     bool has_steps = true;  ///< false if other buttons on the screen are `back` and `forward`
     bool is_at_start = false;
     bool is_at_end = false;
     bool can_undo = false;
-    double speed = 1;            ///< 0: fast-forward
-    std::string_view pace = {};  ///< a sign for skipping idle time, or for slow motion
+    double speed = 1;  ///< 0: fast-forward
+    Clock clock = Clock::ordinary;
     std::vector<Button> more = {};
 };
 

@@ -62,6 +62,7 @@ TEST_F(Clock, says_its_pace_and_a_key_doubles_it) {
 
 TEST_F(Clock, one_hop_takes_as_long_as_it_says) {
     gui::Playback& playback = *workspace.playback();
+    playback.set_landmarks({core::Instant{} + core::milliseconds(10)});  // no need to hurry
     line(u"key Space"_s);
     constexpr double frame = 1.0 / 60;
     // The first request with records: nothing has gone wrong yet.

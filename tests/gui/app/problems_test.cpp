@@ -89,11 +89,14 @@ TEST_F(ProblemsOnScreen, tracks_show_the_outage_of_its_partition_and_zoom_around
     EXPECT_NEAR(static_cast<double>(milliseconds()), 112, 1);
 }
 
-TEST_F(ProblemsOnScreen, play_reaches_the_loss_within_a_minute) {
+TEST_F(ProblemsOnScreen, play_skips_to_the_loss_and_says_so_unless_the_clock_is_uniform) {
     open("marketplace.yaml");
-    lines({"key Home", "key Space"});
-    for (int second = 0; second < 60 && milliseconds() < 18'126; ++second) window.advance(1);
-    EXPECT_GE(milliseconds(), 18'126);
+    lines({"key Home", "key T", "key Space", "wait 2s", "expect real time"});
+    EXPECT_NEAR(static_cast<double>(milliseconds()), 2000, 50);
+    lines({"key T", "wait 0.1s", "expect skipping"});
+    for (int second = 0; second < 30 && milliseconds() < 18'125; ++second) window.advance(1);
+    EXPECT_GE(milliseconds(), 18'125);
+    EXPECT_LT(milliseconds(), 18'130) << "it slows down there";
 }
 
 TEST_F(ProblemsOnScreen, the_fix_is_applied_undone_and_compared) {
@@ -182,6 +185,13 @@ TEST_F(ProblemsOnScreen, every_library_scenario_shows_its_finding_and_its_cause)
             EXPECT_TRUE(begins_in_sight(label(u"cause"_s)));
             expect_no_overlap();
         }
+        gui::Playback& playback = *workspace.playback();
+        const sim::Position problem = playback.position();
+        playback.toStart();
+        playback.play();
+        playback.advance(30);
+        EXPECT_GE(playback.time(), problem.time) << "Play reaches it within 30 seconds";
+        playback.seek(problem);
         const sim::ListedProblem first = problems().list().front();
         const std::optional<sim::TestedFix> fix = problems().diagnosis()->fix;
         if (!fix || first.count == 0) continue;

@@ -132,12 +132,14 @@ TEST_F(WebEngine, a_lesson_keeps_its_logs_in_a_low_window) {
 TEST_F(WebEngine, each_view_of_a_run_is_a_different_picture) {
     open({{"scenario", "group-basics"}, {"at", 5'000'000'000}});
     std::set<std::string> pictures;
-    for (int view = 0; view < 8; ++view) {
+    for (int view = 0; view < 7; ++view) {
         call("view", {{"view", view}});
         const Json panes = frame()["panes"];
         EXPECT_GT(panes[0]["items"].size(), 5u) << view;
         pictures.insert(panes.dump());
     }
+    call("replicas");
+    pictures.insert(frame()["panes"].dump());
     EXPECT_EQ(pictures.size(), 8u);
 }
 

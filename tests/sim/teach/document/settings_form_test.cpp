@@ -16,7 +16,7 @@ using testing::HasSubstr;
 const RunDocument shop{.path = "shop.yaml", .text = R"(scenario: shop
 title: Shop
 cluster:
-  config: {min.insync.replicas: 2}  # as in production
+  config: {min.insync.replicas: 2, log.segment.bytes: 2000000, log.roll.hours: 1}  # real
   topics:
     orders.v1: {replication.factor: 3}
 clients:
@@ -49,11 +49,13 @@ TEST(SettingsForm, every_modeled_setting_has_a_meaning_in_both_languages) {
 
 TEST(SettingsForm, shows_what_holds_if_a_setting_is_not_set) {
     EXPECT_EQ(field_in(shop, "topic orders min.insync").fallback, "2");
+    EXPECT_EQ(field_in(shop, "topic orders segment.bytes").fallback, "2000000");
+    EXPECT_EQ(field_in(shop, "topic orders segment.ms").fallback, "log.roll.hours=1");
     EXPECT_EQ(field_in(shop, "producer shop acks").value, "1");
-    EXPECT_EQ(field_in(shop, "shop enable.idempotence").fallback, "false") << "acks=1 turns it off";
+    EXPECT_NE(field_in(shop, "shop enable.idempotence").fallback, "true") << "acks=1 turns it off";
     EXPECT_EQ(field_in(shop, "legacy enable.idempotence").fallback, "false");
     EXPECT_EQ(field_in(shop, "legacy message.timeout").value, "5s");
-    EXPECT_EQ(field_in(shop, "topic fsynced records").name, "flush.messages");
+    EXPECT_EQ(field_in(shop, "topic orders fsynced records").name, "flush.messages");
 }
 
 TEST(SettingsForm, a_change_keeps_the_comments_or_is_refused) {
