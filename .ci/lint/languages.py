@@ -80,10 +80,13 @@ def javascript(paths: list[str]) -> Iterator[Command]:
         strict = ["--noEmit", "--strict", "--allowJs", "--checkJs", "--skipLibCheck"]
         modules = ["--target", "es2022", "--module", "nodenext"]
         types = ["--typeRoots", str(folder / "node_modules/@types"), "--types", "node"]
-        if manifest is not None and manifest.is_relative_to(ROOT / "docs"):
-            # An example's imports resolve only next to its packages.
-            packages = install("node", manifest, manifest.parent.name)
-            sources[:] = [shutil.copy(source, str(packages)) for source in sources]
+        if manifest is not None and manifest.with_name("package-lock.json").is_file():
+            # A project's imports resolve only below its packages.
+            project = manifest.parent
+            copy = install("node", manifest, f"{project.name}-node") / "sources"
+            shutil.rmtree(copy, ignore_errors=True)
+            shutil.copytree(project, copy, ignore=shutil.ignore_patterns("node_modules"))
+            sources[:] = [str(copy / (ROOT / source).relative_to(project)) for source in sources]
         yield [tools / "tsc", *strict, *modules, *types, *sources]
 
 

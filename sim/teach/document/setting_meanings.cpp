@@ -326,7 +326,7 @@ std::string meaning_of(ConfigRole role, std::string_view name, std::string_view 
     if (role == ConfigRole::broker) {
         if (const std::string_view own = core::config_synonym(ConfigRole::topic, name);
             !own.empty())
-            return say.fill("The default of each topic's {}: {}", "各主题 {} 的默认值：{}", own,
+            return say.fill("{1} Topics inherit it as {0}.", "{1}各主题以 {0} 继承它。", own,
                             listed_for(ConfigRole::topic, own, say));
         if (std::string own = internal_topic_meaning(name, say); !own.empty()) return own;
     }

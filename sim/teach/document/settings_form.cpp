@@ -144,7 +144,7 @@ private:
         std::string others;
         for (const auto& [other, value] : config)
             if (core::config_synonym(ConfigRole::topic, other) == name)
-                others += (others.empty() ? "" : ", ") + other + "=" + value;
+                others += fmt::format("{}{}={}", others.empty() ? "" : ", ", other, value);
         return others;
     }
 

@@ -82,7 +82,7 @@ public:
     void find_focus_on_disk(const Playhead& run, const EntityIds& focus);
 
 private:
-    scene::DrawList draw_stage(const Pane& pane, scene::Look look);
+    scene::DrawList draw_stage(const Pane& pane, const scene::Look& look);
     scene::DrawList draw_disk(const Pane& pane, const scene::Look& look) const;
     const RunScores& scores_of(const Playhead& run);
 

@@ -30,7 +30,7 @@ const RunScores& Viewer::scores_of(const Playhead& run) {
     return *known_[0].scores;
 }
 
-scene::DrawList Viewer::draw_stage(const Pane& pane, scene::Look look) {
+scene::DrawList Viewer::draw_stage(const Pane& pane, const scene::Look& look) {
     stage::Options options = staging();
     options.has_controls = pane.has_controls;
     if (!pane.has_controls) options.tool.reset();
@@ -71,7 +71,7 @@ scene::DrawList Viewer::draw(View view, const Pane& pane, scene::Look look) {
                 run.ownership(), run.moment(), look,
                 pane.other != nullptr ? std::max(run.time(), pane.other->time()) : core::Instant{});
     }
-    return draw_stage(pane, std::move(look));
+    return draw_stage(pane, look);
 }
 
 }  // namespace brokerscope::sim

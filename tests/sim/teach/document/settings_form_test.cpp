@@ -13,7 +13,7 @@ namespace {
 
 using testing::HasSubstr;
 
-const RunDocument shop{.path = "shop.yaml", .text = R"(scenario: shop
+constexpr const char* shop_text = R"(scenario: shop
 title: Shop
 cluster:
   config: {min.insync.replicas: 2, log.segment.bytes: 2000000, log.roll.hours: 1}  # real
@@ -30,11 +30,17 @@ clients:
 expect: {}
 variants:
   - {name: safe, title: Safe, set: {clients.shop.producer.acks: all}}
-)"};
+)";
+
+RunDocument shop() { return {.path = "shop.yaml", .text = shop_text}; }
 
 SettingField field_in(const RunDocument& document, const std::string& filter) {
     const SettingsForm form = settings_form(document, filter, "en");
-    return form.sections.empty() ? SettingField{} : form.sections.front().fields.front();
+    if (form.sections.empty()) return {};
+    const std::vector<SettingField>& fields = form.sections.front().fields;
+    const auto named =
+        std::ranges::find(fields, filter.substr(filter.rfind(' ') + 1), &SettingField::name);
+    return named != fields.end() ? *named : fields.front();
 }
 
 TEST(SettingsForm, every_modeled_setting_has_a_meaning_in_both_languages) {
@@ -48,19 +54,20 @@ TEST(SettingsForm, every_modeled_setting_has_a_meaning_in_both_languages) {
 }
 
 TEST(SettingsForm, shows_what_holds_if_a_setting_is_not_set) {
-    EXPECT_EQ(field_in(shop, "topic orders min.insync").fallback, "2");
-    EXPECT_EQ(field_in(shop, "topic orders segment.bytes").fallback, "2000000");
-    EXPECT_EQ(field_in(shop, "topic orders segment.ms").fallback, "log.roll.hours=1");
-    EXPECT_EQ(field_in(shop, "producer shop acks").value, "1");
-    EXPECT_NE(field_in(shop, "shop enable.idempotence").fallback, "true") << "acks=1 turns it off";
-    EXPECT_EQ(field_in(shop, "legacy enable.idempotence").fallback, "false");
-    EXPECT_EQ(field_in(shop, "legacy message.timeout").value, "5s");
-    EXPECT_EQ(field_in(shop, "topic orders fsynced records").name, "flush.messages");
+    EXPECT_EQ(field_in(shop(), "topic orders min.insync").fallback, "2");
+    EXPECT_EQ(field_in(shop(), "topic orders segment.bytes").fallback, "2000000");
+    EXPECT_EQ(field_in(shop(), "topic orders segment.ms").fallback, "log.roll.hours=1");
+    EXPECT_EQ(field_in(shop(), "producer shop acks").value, "1");
+    EXPECT_NE(field_in(shop(), "shop enable.idempotence").fallback, "true")
+        << "acks=1 turns it off";
+    EXPECT_EQ(field_in(shop(), "legacy enable.idempotence").fallback, "false");
+    EXPECT_EQ(field_in(shop(), "legacy message.timeout").value, "5s");
+    EXPECT_EQ(field_in(shop(), "topic orders fsynced records").name, "flush.messages");
 }
 
 TEST(SettingsForm, a_change_keeps_the_comments_or_is_refused) {
-    const SettingField flush = field_in(shop, "topic orders flush.messages");
-    const RunDocument changed = with_setting(shop, flush.change_to("1")).value();
+    const SettingField flush = field_in(shop(), "topic orders flush.messages");
+    const RunDocument changed = with_setting(shop(), flush.change_to("1")).value();
     EXPECT_EQ(changed.path, "shop.yaml");
     EXPECT_THAT(changed.text, HasSubstr("{replication.factor: 3, config: {flush.messages: 1}}"));
     EXPECT_THAT(changed.text, HasSubstr("{acks: 1}  # for speed"));
@@ -68,11 +75,12 @@ TEST(SettingsForm, a_change_keeps_the_comments_or_is_refused) {
         field_in(with_setting(changed, flush.change_to("")).value(), "topic orders flush.messages")
             .value,
         "");
-    EXPECT_THAT(with_setting(shop, flush.change_to("often")).error(), HasSubstr("flush.messages"));
+    EXPECT_THAT(with_setting(shop(), flush.change_to("often")).error(),
+                HasSubstr("flush.messages"));
 }
 
 TEST(SettingsForm, a_change_that_the_variant_overrides_still_takes_effect) {
-    RunDocument safe = shop;
+    RunDocument safe = shop();
     safe.variant = "safe";
     const SettingField acks = field_in(safe, "producer shop acks");
     EXPECT_EQ(acks.value, "all");
@@ -82,7 +90,7 @@ TEST(SettingsForm, a_change_that_the_variant_overrides_still_takes_effect) {
 }
 
 TEST(SettingsForm, adds_and_removes_topics_and_clients) {
-    RunDocument document = with_new_part(shop, NewPart::topic, "refunds", "en").value();
+    RunDocument document = with_new_part(shop(), NewPart::topic, "refunds", "en").value();
     for (const NewPart part : {NewPart::producer, NewPart::consumer})
         document = with_new_part(document, part, "", "en").value();
     const auto run = Recording::make(load(document, "en").value());
@@ -97,7 +105,7 @@ TEST(SettingsForm, adds_and_removes_topics_and_clients) {
     EXPECT_THAT(with_setting(document, removal("topic refunds")).error(), HasSubstr("refunds"));
     for (const std::string filter : {"consumer consumer-1", "producer producer-1", "topic refunds"})
         document = with_setting(document, removal(filter)).value();
-    EXPECT_EQ(document.text, shop.text);
+    EXPECT_EQ(document.text, shop_text);
 }
 
 TEST(SettingsForm, every_library_value_can_be_entered_as_it_is_shown) {
