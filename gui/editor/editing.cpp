@@ -3,6 +3,7 @@
 #include "sim/scenario/document.h"
 #include "sim/scenario/encoding.h"
 #include "sim/session/library.h"
+#include "sim/teach/document/saved_moment.h"
 
 #include <QCryptographicHash>
 #include <QFile>
@@ -238,7 +239,7 @@ std::optional<SaveResult> Editing::save(const QString& file) {
                                                "文本有错误。请改正后再保存。"}));
     // A library file has lessons and variants that are about the run without the actions.
     const bool is_own = !now->path.empty() && (!isInLibrary(path_) || now->text != on_disk_);
-    const std::optional<std::string> text =
+    std::optional<std::string> text =
         is_own ? saved_text(*now, workspace_.recording(), fromQt(file)) : std::nullopt;
     const bool is_same_file = !path_.isEmpty() && QFileInfo(file) == QFileInfo(path_);
     if (!text && is_same_file && (is_own || now->path.empty()))
@@ -246,6 +247,11 @@ std::optional<SaveResult> Editing::save(const QString& file) {
             {"This run cannot be written into that file without losing its comments or variants. "
              "Save it under another name.",
              "这次运行无法在保留注释和变体的前提下写入该文件。请另存为其他名称。"}));
+    if (now->path.empty()) {
+        const Position at = workspace_.playback()->position();
+        text = with_moment(portable_text(now.get(), workspace_.recording()), workspace_.recording(),
+                           at.time, at.event);
+    }
     if (!text) return std::nullopt;
     const QString bytes = has_crlf_ ? toQt(*text).replace(u"\n"_s, u"\r\n"_s) : toQt(*text);
     // A lesson can be edited here, but an action would change the run that it is about.

@@ -241,7 +241,7 @@ void TopBar::fit() {
     offer({of("beginLesson")}, is_run && offers_lesson_);
     offer({of("next-lesson")}, is_built);
     offer({of("edit")}, plays || is_built);
-    offer({of("door-audit")}, true);
+    offer({of("door-audit")}, !of("sandbox")->isHidden());
     offer({of("searchFaults")}, is_run);
     offer({of("language")}, true);
     offer({search_}, is_built);

@@ -4,6 +4,7 @@
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
+#include "sim/teach/document/saved_moment.h"
 #include "sim/teach/document/text_edits.h"
 
 #include <fmt/format.h>
@@ -17,6 +18,8 @@ namespace {
 
 /// The version, the behavior level (from version 2 on), the time, the event and the layers follow.
 constexpr std::string_view continuation_marker = "\n# sandbox-continues ";
+/// The audit is an event that the main phase never sees.
+constexpr std::string_view never_seen = "audit.ended";
 constexpr core::Duration headroom = core::seconds(150);
 
 void add_fault_at(scenario::Scenario& story, core::Instant time, scenario::Action action) {
@@ -52,12 +55,20 @@ Continuation continuation_of(const Recording& recording, core::Instant time,
                              scenario::name_of(*fault, static_cast<std::size_t>(ended->fault))}});
     }
     if (settled && *settled <= cursor) cursor = trace::no_event;
-    // The audit is an event that the main phase never sees.
-    story.until = scenario::EventMatch{.kind = trace::kind_index("audit.ended").value_or(0),
-                                       .written_kind = "audit.ended"};
+    story.until = scenario::EventMatch{.kind = trace::kind_index(never_seen).value_or(0),
+                                       .written_kind = std::string(never_seen)};
     story.duration =
         std::max(story.duration, core::seconds(time.ns / core::seconds(1).ns) + headroom);
     return {scenario::to_yaml(story, {.behavior_level = !recording.edits().empty()}), time, cursor};
+}
+
+std::string with_moment(std::string text, const Recording& run, core::Instant time,
+                        trace::EventId event) {
+    const scenario::Scenario& story = run.scenario();
+    if (!story.until || story.until->written_kind != never_seen) return text;
+    if (text.ends_with('\n')) text.pop_back();
+    return fmt::format("{}{}2 {} {} {}\n", text, continuation_marker,
+                       core::number_of(story.cluster.fixes.behavior_level()), time.ns, event.value);
 }
 
 std::optional<Continuation> parse_continuation(std::string_view file) {

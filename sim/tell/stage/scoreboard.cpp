@@ -140,10 +140,13 @@ double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
     const auto is_too_wide = [&] { return least_width(pad, terms) > area.width; };
     for (std::size_t i = terms.size(); i-- > 2 && (is_too_wide() || is_cramped());)
         if (terms[i].is_zero()) terms.erase(terms.begin() + static_cast<std::ptrdiff_t>(i));
-    // Harm matters more than an equation, and a part of that would be wrong.
-    if (is_too_wide() &&
-        std::ranges::any_of(terms, [](const ScoreTerm& one) { return one.sign.has_value(); })) {
-        std::erase_if(terms, [](const ScoreTerm& one) { return !one.sign; });
+    // A part of the equation would be wrong. Harm matters most, and then the other findings.
+    if (is_too_wide()) {
+        const bool has_harm =
+            std::ranges::any_of(terms, [](const ScoreTerm& one) { return one.sign.has_value(); });
+        std::erase_if(terms, [&](const ScoreTerm& one) {
+            return has_harm ? !one.sign : !one.before.empty();
+        });
         for (ScoreTerm& term : terms) term.before = {};
         while (terms.size() > 1 && is_too_wide()) terms.pop_back();
     }
