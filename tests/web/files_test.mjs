@@ -163,6 +163,7 @@ await runTests(site, {
       await assertFits(page)
       await shoot(page, 'audit-report-phone')
       await tap(button(page, 'Watch loss-one-broker'))
-      assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but cannot be read from/)
+      await page.locator('.cause').waitFor()
+      assert.match(await page.locator('.problems').textContent(), /was acknowledged to .* but cannot be read from/)
     }),
 })

@@ -94,14 +94,21 @@ std::optional<GroupRebalance> rebalance_of(const Source& source, const Cast::Rea
         group != nullptr ? source.history.rebalances.latest(group->group, source.now()) : nullptr;
     if (start == nullptr || group->state == GroupState::empty) return std::nullopt;
     GroupRebalance rebalance{cause_of(start->value, source), start->time};
-    for (const GroupPartitionView& state : group->partitions)
+    bool has_lost_owner = false;
+    for (const GroupPartitionView& state : group->partitions) {
+        const auto owners = source.history.owners.of({group->group, state.partition}, source.now());
         if (auto one = handover_of(source, *group, state, start->event, rebalance.changed))
             rebalance.handovers.push_back(*std::move(one));
+        else if (!owners.empty() && owners.back().event > start->event)
+            has_lost_owner = has_lost_owner || source.text(owners.back().value).empty();
+    }
     find_waiters(source, *group, rebalance);
     rebalance.is_over = group->state == GroupState::stable &&
                         std::ranges::all_of(rebalance.handovers, [](const Handover& one) {
                             return one.stage == Handover::Stage::done;
                         });
+    // Its result no longer holds, and what is left of it would be a false summary.
+    if (rebalance.is_over && has_lost_owner) return std::nullopt;
     rebalance.is_first =
         std::ranges::all_of(group->partitions, [&](const GroupPartitionView& state) {
             const auto owners =

@@ -75,6 +75,7 @@ TEST(Rebalance, the_pause_after_a_crash_includes_the_session_timeout) {
     const std::vector<std::string> told = told_in(
         second_member_joins("session.timeout.ms: 10s", "[{at: 20s, do: {crash: new}, for: 100s}]"));
     EXPECT_THAT(told, Contains(ContainsRegex("done .new left.*new → old.*up to 1[0-3].* s")));
+    EXPECT_THAT(told, Not(Contains(HasSubstr("No partition moved"))));
 }
 
 }  // namespace
