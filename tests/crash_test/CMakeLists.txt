@@ -11,7 +11,7 @@ function(crash_test name labels tests)
         LABELS "${labels}" TIMEOUT 900 FIXTURES_REQUIRED clients
         ENVIRONMENT BROKERSCOPE_EXECUTABLE=$<TARGET_FILE:brokerscope>)
 endfunction()
-foreach(part results problems processes files exercises passes hooks shapes)
+foreach(part results problems processes files exercises passes hooks shapes inputs)
     crash_test(${part} "compat;waits" ${part}_test.py)
 endforeach()
 crash_test(examples.python "compat;waits" examples_test.py::test_python_outbox)

@@ -66,9 +66,11 @@ def test_a_consumer_without_a_group_gets_bytes_and_headers_after_its_first_fetch
     assert "began at the end" in failure["explanation"]
 
 
-def test_a_field_that_agrees_is_suggested(project):
+def test_results_with_times_and_random_ids_are_matched_to_their_input(project):
     program = ["two.yaml", "--", "python3", "stamped.py"]
-    assert "'topic:invoices#/order'" in project.refusal(*program)
+    assert project.report(*project.trial("kill-before", "Fetch"), *program)["verdict"] == "passed"
+    twice = [*project.trial("kill-before", "OffsetCommit"), "--exactly-once", "topic:invoices"]
+    assert project.failure(*twice, *program)["differences"][0]["duplicated"]
     typo = project.refusal("--at-least-once", "topic:invoices#/oder", *program)
     assert "no record has this field" in typo
     passes(project, "--exactly-once", "topic:invoices#/order", *program)

@@ -25,7 +25,7 @@ namespace fs = std::filesystem;
 std::vector<std::string> typed_words(const CLI::App& command, const CrashTestFlags& flags) {
     std::vector<std::string> words{"brokerscope", "crash-test"};
     if (!flags.choice.name.empty()) words.push_back(absolute_if_file(flags.choice.name));
-    const std::set<std::string> left_out{"--budget", "--count", "--junit", "--keep-going",
+    const std::set<std::string> left_out{"--budget", "--junit", "--keep-going",
                                          "--only",   "--out",   "--skip"};
     for (const CLI::Option* option : command.get_options())
         if (option->nonpositional() && !left_out.contains(option->get_name()))

@@ -103,7 +103,10 @@ void CrashTestFlags::add_to(CLI::App& command) {
              "A result that must lose nothing: topic:NAME or cmd:COMMAND");
     add_list("--exactly-once", exactly_once, "A result that must not have duplicates either");
     command
-        .add_option("--count", count, "The number of records or lines that each result must have")
+        .add_option(
+            "--count", counts,
+            "The number of records or lines that each result must have (repeatable: one for each)")
+        ->allow_extra_args(false)
         ->check(CLI::PositiveNumber);
     command.add_option("--instances", instances, "Copies of the program (default: 1)")
         ->check(CLI::Range(1, 16));

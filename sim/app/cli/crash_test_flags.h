@@ -24,7 +24,7 @@ struct CrashTestFlags {
     int instances = 1;
     int port = 0;
     std::optional<int> jobs;
-    std::optional<std::size_t> count;
+    std::vector<std::size_t> counts;
     std::string budget, settle, patience, start_timeout, outage;
     std::string out, junit, only;
     bool keeps_going = false;

@@ -307,7 +307,7 @@ std::optional<crash_test::SearchOptions> search_options_of(const CrashTestFlags&
                                                            const Spec& spec) {
     crash_test::SearchOptions options{.cores = platform::usable_cores(),
                                       .jobs = flags.jobs,
-                                      .count = flags.count,
+                                      .counts = flags.counts,
                                       .keeps_going = flags.keeps_going,
                                       .out = flags.out};
     if (!read_time(flags, "--budget", flags.budget, options.budget) ||

@@ -1,6 +1,6 @@
 brokerscope_library(sim/live/crash_test
     SOURCES coverage.cpp diagnosis.cpp difference.cpp faults.cpp first_test_file.cpp frameworks.cpp hooks.cpp
-            placeholders.cpp problems.cpp quiet_clock.cpp reference.cpp relay.cpp report_data.cpp
+            input_match.cpp placeholders.cpp problems.cpp quiet_clock.cpp reference.cpp relay.cpp report_data.cpp
             report_text.cpp result_check.cpp search.cpp trial.cpp trial_faults.cpp trial_folders.cpp
             trial_pool.cpp trial_processes.cpp trial_progress.cpp trial_proxies.cpp trial_requests.cpp
             trial_results.cpp trial_share_groups.cpp trial_worker.cpp wording.cpp workspace.cpp

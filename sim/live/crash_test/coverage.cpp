@@ -3,6 +3,8 @@
 #include "core/base/printable.h"
 #include "sim/live/crash_test/wording.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 namespace brokerscope::sim::crash_test {
@@ -10,6 +12,22 @@ namespace brokerscope::sim::crash_test {
 std::vector<std::string> describe_doubts(const SearchResult& result, const Speech& say) {
     std::vector<std::string> doubts;
     if (result.verdict() != SearchVerdict::inconclusive) return doubts;
+    std::vector<std::size_t> counts;
+    for (const ReferenceResult& one : result.reference) counts.push_back(one.items.size());
+    for (const ReferenceResult& one : result.reference) {
+        if (!one.is_short) continue;
+        const Items& lacking = one.inputs_without_result;
+        doubts.push_back(say.fill(
+            "Without any fault, {} input records give {} items in {}{}. If the program filters or "
+            "combines records, and that is right, add --count {}.",
+            "没有故障时，{0} 条输入消息在 {2} 里得到 {1} 项{3}。如果程序会过滤或合并消息，而且这是"
+            "对的，请加上 --count {4}。",
+            result.inputs, one.items.size() - one.preexisting, core::printable(one.check.what),
+            lacking.empty() ? ""
+                            : say.fill(", and {} have no result: {}", "，其中 {} 条没有结果：{}",
+                                       lacking.size(), some_of(lacking)),
+            fmt::format("{}", fmt::join(counts, " --count "))));
+    }
     if (result.lacking_sigterm > 0)
         doubts.push_back(
             say.fill("{} trials of a graceful shutdown were not run, because this system has no "
@@ -33,9 +51,17 @@ std::vector<std::string> describe_doubts(const SearchResult& result, const Speec
             doubts.push_back(
                 say.fill("Not tested, because the program did not come to the step: {}.",
                          "没有测试，因为程序没有走到那一步：{}。", describe(trial.fault, say)));
-        if (trial.status == TrialStatus::unconfirmed)
+        if (trial.status == TrialStatus::unconfirmed && trial.is_unfinished())
+            doubts.push_back(say.fill(
+                "The program still had records to process in {} after this fault: {}. If it "
+                "retries "
+                "them later, raise --patience.",
+                "这个故障之后，程序在 {} 里还有消息要处理：{}。如果它稍后才重试，请调大 "
+                "--patience。",
+                core::printable(*trial.outcome.unfinished_topics.begin()), describe(trial, say)));
+        else if (trial.status == TrialStatus::unconfirmed)
             doubts.push_back(say.fill("Failed once, but not again: {}.",
-                                      "失败了一次，但没有再现：{}。", describe(trial.fault, say)));
+                                      "失败了一次，但没有再现：{}。", describe(trial, say)));
     }
     if (doubts.empty()) doubts.emplace_back(say("No fault was injected.", "没有注入任何故障。"));
     return doubts;
@@ -50,11 +76,21 @@ std::vector<std::string> describe_limits(const SearchResult& result, const Spec&
         limits.push_back(say.fill("{} more trials (raise --budget)",
                                   "其余 {} 个试验（调大 --budget）",
                                   result.planned - result.trials.size()));
+    std::set<FaultKind> untried = result.planned_kinds;
+    for (const TrialResult& trial : result.trials)
+        if (trial.status != TrialStatus::not_reached) untried.erase(trial.fault.kind);
+    for (const FaultKind kind : untried)
+        limits.push_back(say.fill("any {}", "任何 {}", name_of(kind)));
     for (const auto& [waiver, count] : result.skipped) limits.push_back(waiver + " (--skip)");
-    for (const auto& [check, items, preexisting] : result.reference) {
-        if (preexisting > 0)
+    for (const ReferenceResult& one : result.reference) {
+        const auto& [check, items] = std::tie(one.check, one.items);
+        if (one.is_by_input)
+            limits.push_back(say.fill("the contents of {}, which differ from run to run",
+                                      "{} 的内容，因为每次运行都不同",
+                                      core::printable(check.what)));
+        if (one.preexisting > 0)
             limits.push_back(say.fill("{} lines of {} that are there before the program starts",
-                                      "{1} 中程序启动前就有的 {0} 行", preexisting,
+                                      "{1} 中程序启动前就有的 {0} 行", one.preexisting,
                                       core::printable(check.what)));
         if (std::set(items.begin(), items.end()).size() < items.size())
             limits.push_back(say.fill("a loss that a duplicate hides, as {} has equal items",
@@ -68,6 +104,10 @@ std::vector<std::string> describe_limits(const SearchResult& result, const Spec&
     limits.emplace_back(say("a crash between two writes that pass no --proxy",
                             "两次不经过 --proxy 的写入之间的宕机"));
     limits.push_back(say.fill("outages over {} s", "超过 {} 秒的中断", spec.outage));
+    limits.emplace_back(say("a broker that stays down", "一直不恢复的 Broker"));
+    if (!spec.proxies.empty())
+        limits.emplace_back(say("error responses of a dependency, except a 503 over plain HTTP",
+                                "依赖的错误响应（明文 HTTP 的 503 除外）"));
     limits.emplace_back(say("most pairs of faults", "大多数故障组合"));
     limits.emplace_back(say("power loss", "断电"));
     return limits;

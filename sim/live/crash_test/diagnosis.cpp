@@ -108,6 +108,13 @@ std::optional<Diagnosis> diagnose_lost_work(const TrialResult& trial, const Spee
                       "transaction.",
                       "出错后重新处理这条消息，并把它的所有写入放在一个事务里。"),
                   Remedy::commit_later);
+    if (kind == FaultKind::http_error)
+        return of(
+            say("The dependency responded with an error, and the record was never sent again.",
+                "依赖返回了错误，而这条消息再也没有被重发。"),
+            say("Check the status of every response, and retry or exit before you commit.",
+                "检查每个响应的状态码，在提交之前重试或退出。"),
+            Remedy::none);
     if (is_between_writes(trial))
         return of(
             say("The crash came between two writes. The first marked the work as done or accepted, "
@@ -209,6 +216,40 @@ Diagnosis diagnose_surplus(const TrialResult& trial, const Speech& say) {
 }
 
 Diagnosis diagnose_program(const TrialResult& trial, const Speech& say) {
+    if (!trial.outcome.is_injected)
+        return {
+            std::string(say("The cause was not found. No fault had been injected yet.",
+                            "没有找到原因。当时还没有注入任何故障。")),
+            std::string(say("Run the test again on an idle machine. If it fails again, the "
+                            "program fails without any fault.",
+                            "请在空闲的机器上再测一次。如果仍然失败，说明程序没有故障也会出错。"))};
+    if (trial.is_unfinished())
+        return {say.fill("The program has not finished the records that it wrote to {}.",
+                         "程序还没有处理完它写入 {} 的消息。",
+                         core::printable(*trial.outcome.unfinished_topics.begin())),
+                std::string(say("If it retries them later, raise --patience.",
+                                "如果它稍后才重试，请调大 --patience。"))};
+    if (!trial.outcome.skipped_topics.empty() && !trial.has_surplus())
+        return {say.fill("The consumer started {} after its first records, and never read those.",
+                         "消费者从 {} 最初的消息之后开始读，再也没有读到它们。",
+                         core::printable(*trial.outcome.skipped_topics.begin())),
+                std::string(
+                    say("A consumer must start at its committed offsets. If the group has "
+                        "some, try a newer version of the client library.",
+                        "消费者必须从已提交的偏移量开始读。如果组里有已提交的偏移量，请尝试更新的"
+                        "客户端库。"))};
+    // A program that has lost everything leaves no file for the query.
+    if (trial.outcome.ending == Ending::query_failed && trial.outcome.has_committed_all &&
+        std::ranges::any_of(trial.differences, [](const Difference& one) {
+            return one.missing.size() == one.expected;
+        }))
+        return {
+            std::string(say("All input is committed, but the query finds no result at all.",
+                            "所有输入都已提交，但查询找不到任何结果。")),
+            std::string(say("If the trial's work folder has no results, commit only after they "
+                            "are stored. Otherwise, the query cannot read them.",
+                            "如果该试验的 work 目录里没有结果，请在保存结果之后再提交。否则，是查询"
+                            "无法读取它们。"))};
     if (trial.outcome.ending == Ending::query_failed)
         return {std::string(
                     say("The fault left the program's files in a state that the query cannot read.",

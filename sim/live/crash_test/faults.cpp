@@ -16,10 +16,10 @@ namespace brokerscope::sim::crash_test {
 
 namespace {
 
-constexpr std::array<std::string_view, 13> kind_names{
+constexpr std::array<std::string_view, 14> kind_names{
     "kill-after",      "kill-before",     "fatal-error", "terminate",    "lose-response",
     "failover",        "pause",           "rebalance",   "lose-request", "retriable-error",
-    "stall-then-kill", "error-then-kill", "outage"};
+    "stall-then-kill", "error-then-kill", "outage",      "http-error"};
 
 /// The steps at which a program can be in the middle of its work, the most telling first.
 constexpr std::array<std::string_view, 9> working_steps{
@@ -32,26 +32,17 @@ constexpr std::array<std::string_view, 5> starting_steps{
 using Aim = std::pair<FaultKind, std::string_view>;
 /// Those that take seconds of real time come last.
 constexpr auto first_aims = std::to_array<Aim>({
-    {FaultKind::kill_after, "OffsetCommit"},
-    {FaultKind::kill_before, "OffsetCommit"},
-    {FaultKind::fatal_error, "Produce"},
-    {FaultKind::kill_after, proxy_step},
-    {FaultKind::terminate, processing_step},
-    {FaultKind::kill_after, "EndTxn"},
-    {FaultKind::kill_before, "EndTxn"},
-    {FaultKind::kill_before, "Produce"},
-    {FaultKind::kill_after, "Produce"},
-    {FaultKind::kill_before, processing_step},
-    {FaultKind::kill_before, proxy_step},
-    {FaultKind::lose_response, proxy_step},
-    {FaultKind::lose_response, "Produce"},
-    {FaultKind::error_then_kill, "Produce"},
-    {FaultKind::stall_then_kill, processing_step},
-    {FaultKind::stall_then_kill, "Fetch"},
-    {FaultKind::outage, "Produce"},
-    {FaultKind::outage, proxy_step},
-    {FaultKind::failover, "Produce"},
-    {FaultKind::pause, "Produce"},
+    {FaultKind::kill_after, "OffsetCommit"}, {FaultKind::kill_before, "OffsetCommit"},
+    {FaultKind::fatal_error, "Produce"},     {FaultKind::kill_after, proxy_step},
+    {FaultKind::terminate, processing_step}, {FaultKind::kill_after, "EndTxn"},
+    {FaultKind::kill_before, "EndTxn"},      {FaultKind::kill_before, "Produce"},
+    {FaultKind::kill_after, "Produce"},      {FaultKind::kill_before, processing_step},
+    {FaultKind::kill_before, proxy_step},    {FaultKind::lose_response, proxy_step},
+    {FaultKind::http_error, proxy_step},     {FaultKind::lose_response, "Produce"},
+    {FaultKind::error_then_kill, "Produce"}, {FaultKind::stall_then_kill, processing_step},
+    {FaultKind::stall_then_kill, "Fetch"},   {FaultKind::outage, "Produce"},
+    {FaultKind::outage, proxy_step},         {FaultKind::failover, "Produce"},
+    {FaultKind::pause, "Produce"},           {FaultKind::rebalance, "Fetch"},
 });
 
 bool fits(FaultKind kind, std::string_view step) {
@@ -60,6 +51,7 @@ bool fits(FaultKind kind, std::string_view step) {
         case FaultKind::kill_before: return true;
         case FaultKind::stall_then_kill: return step == processing_step || step == "Fetch";
         case FaultKind::error_then_kill: return step == "Produce";
+        case FaultKind::http_error: return step == proxy_step;
         case FaultKind::outage: return step == "Produce" || step == proxy_step;
         case FaultKind::fatal_error:
         case FaultKind::retriable_error:
@@ -99,8 +91,9 @@ bool is_targeted_request(FaultKind kind, int nth, int count, std::size_t items) 
            (kind == FaultKind::kill_after && nth <= first_requests);
 }
 
-/// Format 2 adds two faults, a stall at a Fetch, proxies and services.
+/// Format 2 adds two faults, a stall at a Fetch, proxies and services. Format 3 adds `http-error`.
 int format_of(const Fault& fault) {
+    if (fault.kind == FaultKind::http_error) return 3;
     const Step& step = fault.step;
     return fault.kind > FaultKind::stall_then_kill || !step.proxy.empty() ||
                    !step.service.empty() ||
@@ -217,8 +210,8 @@ std::expected<Fault, std::string> read_trial_file(std::string_view text) {
     const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
     if (!json.is_object() || !json.contains("brokerscope.trial"))
         return std::unexpected("this is not the trial.json of a failed trial");
-    if (json["brokerscope.trial"] != 1 && json["brokerscope.trial"] != 2)
-        return std::unexpected("this Brokerscope reads only trial files of formats 1 and 2");
+    if (const auto& format = json["brokerscope.trial"]; format != 1 && format != 2 && format != 3)
+        return std::unexpected("this Brokerscope reads only trial files of formats 1 to 3");
     const auto text_at = [&](const char* key) {
         return json.contains(key) && json[key].is_string() ? json[key].get<std::string>() : "";
     };

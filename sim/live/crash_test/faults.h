@@ -47,6 +47,7 @@ enum class FaultKind : std::uint8_t {
     stall_then_kill,
     error_then_kill,
     outage,
+    http_error,
 };
 std::string_view name_of(FaultKind kind);
 

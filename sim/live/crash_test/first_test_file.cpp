@@ -144,6 +144,7 @@ constexpr std::string_view rest = R"(  # PORT: "{port:http}"
 # The results. Without any, every topic that the service writes to must lose nothing.
 # at-least-once: ["topic:invoices+dead#/orderId"]
 # exactly-once: ["cmd:psql -Atc 'select order_id from charges'"]
+# count: 20  # needed if there are fewer results than input records
 
 # Hooks, which no fault hits. Each trial needs fresh state.
 # with: ["redis-server --bind 127.0.0.1 --port {port:redis} --dir {folder}"]

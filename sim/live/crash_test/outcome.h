@@ -3,6 +3,7 @@
 
 #include "core/base/types.h"
 #include "sim/live/crash_test/faults.h"
+#include "sim/live/crash_test/input_match.h"
 #include "sim/live/crash_test/spec.h"
 
 #include <cstdint>
@@ -20,7 +21,9 @@ struct Baseline {
     std::map<std::string, std::set<core::TopicPartition>> commits;  ///< likewise, by group
     /// Proxies that it uses even without work, and "" if it always writes to its folder.
     std::set<std::string> constant_signs;
-    bool is_job = false;          ///< it exits with code 0 when it is done
+    std::set<std::string> written_topics;
+    std::set<std::string> http_proxies;  ///< it sends them HTTP/1 without TLS
+    bool is_job = false;                 ///< it exits with code 0 when it is done
     bool has_input = false;       ///< its work begins with fetched records, or with the driver
     bool is_always_busy = false;  ///< it uses a CPU even without work
     Seconds startup = 0;          ///< until its first request
@@ -90,7 +93,10 @@ struct Outcome {
     bool has_exited = false;        ///< by itself, at least once
     bool needed_restart = false;  ///< it stopped working after a fatal error of its client library
     std::map<std::string, Items> results;  ///< by `ResultCheck::what`
+    std::vector<InputRecord> inputs;
     std::set<std::string> written_topics;
+    /// It writes and reads them, as for retries, and has not committed all of their records.
+    std::set<std::string> unfinished_topics;
     std::set<std::string> skipped_topics;
     std::map<std::string, std::size_t> unchecked_records;  ///< by written topic
     std::map<std::string, std::map<std::string, std::size_t>>
@@ -106,6 +112,7 @@ struct Outcome {
     std::vector<Moment> timeline;
     // What the checks of the simulator found.
     std::int64_t lost_acked = 0;
+    bool has_lost_acked_results = false;  ///< some of those were in a checked topic
     std::int64_t duplicated_by_retry = 0;
     Seconds duration = 0;
     Seconds cpu_time = 0;

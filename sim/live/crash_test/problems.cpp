@@ -114,6 +114,24 @@ std::string describe_disagreement(const Difference& difference, const Outcome& f
                            "重置外部状态。如果程序还没做完，请调大 --settle。"));
 }
 
+std::string describe_unsteady_loss(const ResultCheck& check, const Outcome& first,
+                                   const Outcome& second, const std::string& field,
+                                   const Speech& say) {
+    std::string text = say.fill(
+        "without any fault, input records have no result in {}, and other ones in each run.",
+        "没有故障时，有些输入消息在 {} 里就没有结果，而且每次运行都不同。",
+        core::printable(check.what));
+    for (const Outcome* run : {&first, &second}) {
+        const Items& items = run->results.at(check.what);
+        text += say.fill("\n  {} in, {} out", "\n  输入 {} 条，输出 {} 条", run->inputs.size(),
+                         items.size());
+        if (const auto rest = without_result(items, run->inputs, field); !rest.empty())
+            text += ": " + describe(rest.front(), field, say);
+    }
+    return text + std::string(say("\nIf the program was not finished, raise --settle.",
+                                  "\n如果程序还没做完，请调大 --settle。"));
+}
+
 std::string describe_leftovers(const ResultCheck& check, const Spec& spec) {
     const Speech say(spec.language);
     return say.fill(

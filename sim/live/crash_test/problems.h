@@ -13,6 +13,10 @@ Problem problem_of(const Outcome& outcome, std::string output, const Spec& spec)
 
 std::string describe_disagreement(const Difference& difference, const Outcome& first,
                                   const Outcome& second, const Speech& say);
+/// Each run lacks the results of other input records, which `field` names.
+std::string describe_unsteady_loss(const ResultCheck& check, const Outcome& first,
+                                   const Outcome& second, const std::string& field,
+                                   const Speech& say);
 std::string describe_leftovers(const ResultCheck& check, const Spec& spec);
 /// `check` is empty without faults; if it is null, there is no result at all.
 std::string describe_emptiness(const ResultCheck* check, const Outcome& outcome, const Spec& spec);

@@ -52,6 +52,10 @@ public:
         plan_.time_limit =
             std::max({options.budget, shortest_limit, 3 * spec.patience, 10 * spec.settle});
         plan_.mirrors_project = spec.needs_project && spec.cwd.empty();
+        // That is how a user says that the program keeps its offsets elsewhere.
+        plan_.awaits_commits = std::ranges::none_of(options.waivers, [](const Waiver& one) {
+            return one.kind == FaultKind::kill_after && one.step == "OffsetCommit";
+        });
     }
 
     std::expected<Reference, Problem> find() {
@@ -106,7 +110,7 @@ private:
         if (is_parallel()) return run(plan_, 2);
         if (!run(plan_, 1)) return false;
         TrialPlan again = plan_;
-        again.awaits_commits = runs_[0].outcome.silent_groups.empty();
+        again.awaits_commits &= runs_[0].outcome.silent_groups.empty();
         return !runs_[0].has_worked() || run(again, 1);
     }
 
@@ -168,7 +172,8 @@ private:
         return problem;
     }
 
-    std::expected<ReferenceResult, std::string> agreed_result(const ResultCheck& check) {
+    std::expected<ReferenceResult, std::string> agreed_result(const ResultCheck& check,
+                                                              std::optional<std::size_t> count) {
         Outcome& first = runs_[0].outcome;
         Outcome& second = runs_[1].outcome;
         const Items leftovers =
@@ -176,7 +181,19 @@ private:
         for (const Items* items : {&first.results[check.what], &second.results[check.what]})
             if (!items->empty() && compare(check, *items, leftovers).missing.empty())
                 return std::unexpected(describe_leftovers(check, spec_));
-        auto items = agree(check, first.results[check.what], second.results[check.what]);
+        const Items& firsts = first.results[check.what];
+        const Items& seconds = second.results[check.what];
+        ReferenceResult result{.check = check, .input_field = matching_field(firsts, first.inputs)};
+        const std::string& field = result.input_field;
+        auto items = agree(check, firsts, seconds);
+        // Times and random IDs differ from run to run, but the input that they come from does not.
+        if (!items && !field.empty()) {
+            result.is_by_input = true;
+            items = agree(check, named_by_input(firsts, first.inputs, field),
+                          named_by_input(seconds, second.inputs, field));
+            if (!items && !without_result(firsts, first.inputs, field).empty())
+                return std::unexpected(describe_unsteady_loss(check, first, second, field, say_));
+        }
         if (!items)
             return std::unexpected(describe_disagreement(items.error(), first, second, say_));
         if (items->empty()) return std::unexpected(describe_emptiness(&check, first, spec_));
@@ -188,14 +205,20 @@ private:
             return std::unexpected(
                 say_.fill("the program does not write to {}; name one of its results",
                           "程序没有写入 {}；请指定它的结果", name));
-        if (options_.count && items->size() != *options_.count)
-            return std::unexpected(
-                say_.fill("without any fault, {} has {} items instead of {} (--count)",
-                          "没有故障时，{} 有 {} 项，而不是 {} 项（--count）", name, items->size(),
-                          *options_.count));
-        const std::size_t preexisting =
-            items->size() - compare(check, *items, leftovers).missing.size();
-        return ReferenceResult{check, *std::move(items), preexisting};
+        if (count && items->size() != *count)
+            return std::unexpected(say_.fill(
+                "without any fault, {} has {} items instead of {} (--count)",
+                "没有故障时，{} 有 {} 项，而不是 {} 项（--count）", name, items->size(), *count));
+        result.items = *std::move(items);
+        result.preexisting =
+            result.items.size() - compare(check, result.items, leftovers).missing.size();
+        if (!field.empty())
+            for (const InputRecord& input : without_result(firsts, first.inputs, field))
+                result.inputs_without_result.push_back(item_of(input.record, field));
+        result.is_short =
+            !count && (result.items.size() - result.preexisting < first.inputs.size() ||
+                       !result.inputs_without_result.empty());
+        return result;
     }
 
     std::expected<std::vector<ReferenceResult>, std::string> agreed_results() {
@@ -205,8 +228,18 @@ private:
             for (const auto& [what, items] : first.results) checks.push_back({what});
         if (checks.empty()) return std::unexpected(describe_emptiness(nullptr, first, spec_));
         std::vector<ReferenceResult> results;
+        const std::vector<std::size_t>& counts = options_.counts;
+        if (counts.size() > 1 && counts.size() != checks.size())
+            return std::unexpected(
+                say_.fill("--count is given {} times for {} results. Give it once for all, or once "
+                          "for each: first those of --at-least-once, then of --exactly-once.",
+                          "--count 给了 {} 次，而结果有 {} 个。请只给一次，或者为每个结果各给一次："
+                          "先是 --at-least-once 的，再是 --exactly-once 的。",
+                          counts.size(), checks.size()));
         for (const ResultCheck& check : checks) {
-            auto result = agreed_result(check);
+            auto result = agreed_result(
+                check, counts.empty() ? std::nullopt
+                                      : std::optional(counts[results.size() % counts.size()]));
             if (!result) return std::unexpected(result.error());
             results.push_back(*std::move(result));
         }

@@ -36,6 +36,7 @@ public:
         const Listener* listener;
         Side client;
         Side server;
+        bool is_answered = false;  ///< by the relay
         Side& source(Kind kind) { return kind == Kind::request ? client : server; }
         Side& sink(Kind kind) { return kind == Kind::request ? server : client; }
     };
@@ -74,6 +75,11 @@ public:
     }
 
     void write(const Pointer& connection, Kind kind, std::size_t size) {
+        // The rest of the request is read, because closing with unread bytes resets a connection.
+        if (connection->is_answered) {
+            if (kind == Kind::request) read(connection, kind);
+            return;
+        }
         asio::async_write(connection->sink(kind).socket,
                           asio::buffer(connection->source(kind).buffer, size),
                           [this, self = shared_from_this(), connection, kind](
@@ -112,7 +118,9 @@ private:
         source.socket.async_read_some(
             asio::buffer(source.buffer), [this, self = shared_from_this(), connection, kind](
                                              const error_code& error, std::size_t size) {
-                if (!connections.contains(connection->number)) return;
+                if (!connections.contains(connection->number) ||
+                    (connection->is_answered && kind == Kind::response))
+                    return;
                 if (error == asio::error::eof) return end(connection, kind);
                 if (error) return close(connection, true);
                 report(*connection, kind, connection->source(kind).buffer.substr(0, size));
@@ -200,6 +208,16 @@ void Relay::pass(const RelayInput& input) {
     if (!connection) return;
     if (input.kind == RelayInput::Kind::open) return impl_->connect(connection);
     impl_->write(connection, input.kind, input.bytes.size());
+}
+
+void Relay::respond(int connection, std::string_view bytes) {
+    const Impl::Pointer found = impl_->find(connection);
+    if (!found) return;
+    found->is_answered = found->server.has_ended = true;
+    error_code ignored;
+    (void)found->server.socket.close(ignored);
+    asio::write(found->client.socket, asio::buffer(bytes), ignored);
+    (void)found->client.socket.shutdown(tcp::socket::shutdown_send, ignored);
 }
 
 void Relay::reset(int connection) {

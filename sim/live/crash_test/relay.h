@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace brokerscope::sim::crash_test {
@@ -46,8 +47,10 @@ public:
 
     /// Nothing more comes from the same side of a connection until its input was passed on.
     std::vector<RelayInput> take();
-    /// These three accept a connection that has closed.
+    /// These four accept a connection that has closed.
     void pass(const RelayInput& input);
+    /// In place of the target, which gets nothing more from this connection.
+    void respond(int connection, std::string_view bytes);
     void reset(int connection);
     platform::ProcessId process_of(int connection) const;
 

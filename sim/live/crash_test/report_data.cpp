@@ -55,6 +55,7 @@ Json json_of(const TrialResult& trial, const ReportContext& context) {
         return json;
     json["caught_up"] =
         trial.outcome.ending == Ending::caught_up || trial.outcome.ending == Ending::query_failed;
+    json["injected"] = trial.outcome.is_injected;
     json["stalled"] = trial.is_stall();
     json["harm"] = describe_harm(trial, say);
     json["differences"] = Json::array();
@@ -122,6 +123,7 @@ std::string to_json(const SearchResult& result, const ReportContext& context) {
               {"scenario", context.spec.scenario.id},
               {"program", context.spec.command},
               {"instances", context.spec.instances},
+              {"input_records", result.inputs},
               {"reference", Json::array()},
               {"steps", result.steps},
               {"rewound_groups", result.rewound_groups},
@@ -134,8 +136,8 @@ std::string to_json(const SearchResult& result, const ReportContext& context) {
               {"seconds", rounded(result.duration)},
               {"interrupted", result.is_interrupted},
               {"trials", Json::array()}};
-    for (const auto& [check, items, preexisting] : result.reference)
-        json["reference"].emplace_back(json_of(check))["items"] = items.size();
+    for (const ReferenceResult& one : result.reference)
+        json["reference"].emplace_back(json_of(one.check))["items"] = one.items.size();
     for (const TrialResult& trial : result.trials)
         json["trials"].push_back(json_of(trial, context));
     return text_of(json);

@@ -80,7 +80,7 @@ std::string trials_of(const SearchResult& result, const ReportContext& context, 
             full += "\n" + to_text(trial, context);
         } else if (has_failed || context.is_verbose) {
             lines += fmt::format("{}: {}\n", words[static_cast<std::size_t>(trial.status)],
-                                 describe(trial.fault, say));
+                                 describe(trial, say));
             if (has_failed) lines += fmt::format("  {}\n", describe_harm(trial, say).front());
         }
     }
@@ -133,12 +133,13 @@ std::string to_text(const TrialResult& trial, const ReportContext& context) {
     const bool is_confirmed = trial.status == TrialStatus::failed;
     std::string text = fmt::format(
         "{}: {}\n", is_confirmed ? say("FAILED", "失败") : say("Not confirmed", "未能确认"),
-        describe(trial.fault, say));
+        describe(trial, say));
     for (const std::string& line : describe_harm(trial, say)) text += fmt::format("  {}\n", line);
-    text += is_confirmed ? say.fill("  It failed in 2 of {} runs.\n",
-                                    "  {} 次运行中失败了 2 次。\n", trial.runs)
-                         : say.fill("  It failed in only 1 of {} runs.\n",
-                                    "  {} 次运行中只失败了 1 次。\n", trial.runs);
+    if (!trial.is_unfinished())
+        text += is_confirmed ? say.fill("  It failed in 2 of {} runs.\n",
+                                        "  {} 次运行中失败了 2 次。\n", trial.runs)
+                             : say.fill("  It failed in only 1 of {} runs.\n",
+                                        "  {} 次运行中只失败了 1 次。\n", trial.runs);
     text += fmt::format("\n  {}\n{}", say("What the program did", "程序做了什么"),
                         timeline_of(trial, context, say));
     const Diagnosis diagnosis = diagnose(trial, context.spec);
@@ -160,13 +161,19 @@ std::string to_text(const TrialResult& trial, const ReportContext& context) {
 std::string to_text(const SearchResult& result, const ReportContext& context) {
     if (result.reference.empty()) return {};
     const Speech say(context.spec.language);
-    std::string text = say.fill("Without faults, the program takes {} steps and leaves:\n",
+    std::string text = describe_counts(result.inputs, result.reference, say) + "\n" +
+                       say.fill("Without faults, the program takes {} steps and leaves:\n",
                                 "没有故障时，程序走了 {} 步，留下：\n", result.steps);
-    for (const auto& [check, items, preexisting] : result.reference)
+    for (const ReferenceResult& one : result.reference)
         text += fmt::format(
-            "  {} {} {} ({})\n", items.size(),
-            check.is_topic() ? say("records in", "条消息，在") : say("lines from", "行，来自"),
-            core::printable(check.what), check.is_exactly_once ? "exactly-once" : "at-least-once");
+            "  {} {} {} ({}{})\n", one.items.size(),
+            one.check.is_topic() ? say("records in", "条消息，在") : say("lines from", "行，来自"),
+            core::printable(one.check.what),
+            one.check.is_exactly_once ? "exactly-once" : "at-least-once",
+            one.input_field.empty()
+                ? ""
+                : say.fill(", matched to the input by its {}", "，按 {} 与输入对应",
+                           core::printable(one.input_field)));
     for (const std::string& group : result.rewound_groups)
         text += say.fill(
             "Group {} would skip the input (auto.offset.reset=latest), so it starts with offsets "

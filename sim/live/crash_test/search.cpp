@@ -5,6 +5,7 @@
 #include "sim/live/crash_test/reference.h"
 #include "sim/live/crash_test/trial_folders.h"
 #include "sim/live/crash_test/trial_pool.h"
+#include "sim/live/crash_test/wording.h"
 
 #include <algorithm>
 #include <deque>
@@ -18,7 +19,7 @@ namespace {
 /// loop.
 constexpr Seconds trial_limit = 30;
 constexpr int jobs_per_core_max = 6;
-/// For a targeted trial whose step does not come.
+/// For a targeted trial whose step does not come, and for a saved one that passes.
 constexpr int attempts_max = 3;
 /// A later first commit is probably automatic: auto.commit.interval.ms is 5 s by default.
 constexpr Seconds prompt_commit_max = 2;
@@ -50,13 +51,19 @@ public:
                                              reference_.results.front().items.size());
         result_.is_single_trial = options.only.has_value();
         result_.mirrors_project = reference_.plan.mirrors_project && !spec.needs_project;
+        std::erase_if(faults_, [&](const Fault& one) {
+            return !options.only && one.kind == FaultKind::http_error &&
+                   !reference_.plan.baseline.http_proxies.contains(one.step.proxy);
+        });
         if (!options.only) apply_waivers();
         if (!platform::abilities().has_sigterm)
             result_.lacking_sigterm = std::erase_if(
                 faults_, [](const Fault& one) { return one.kind == FaultKind::terminate; });
         result_.reference = reference_.results;
         result_.steps = reference_.outcome.steps.size();
+        result_.inputs = reference_.outcome.inputs.size();
         result_.planned = faults_.size();
+        for (const Fault& fault : faults_) result_.planned_kinds.insert(fault.kind);
         if (std::ranges::count(reference_.outcome.steps, "Produce", &Step::name) == 0)
             for (const ReferenceResult& one : reference_.results)
                 std::ranges::copy(one.check.topics(), std::back_inserter(result_.untested_topics));
@@ -133,8 +140,9 @@ private:
             return pool_.running() < static_cast<std::size_t>(result_.jobs);
         };
         for (; has_room() && !repeats_.empty(); repeats_.pop_front())
-            start(repeats_.front(), !suspects_.contains(repeats_.front()) ||
-                                        !suspects_.at(repeats_.front()).trial.has_surplus());
+            start(repeats_.front(), suspects_.contains(repeats_.front())
+                                        ? !suspects_.at(repeats_.front()).trial.has_surplus()
+                                        : !options_.only);
         if (!options_.keeps_going && (first_failure_ || !suspects_.empty())) return;
         const bool has_time = result_.duration + reference_.outcome.duration < options_.budget;
         // The budget does not limit the targeted trials, or a busy machine would miss a failure.
@@ -142,19 +150,39 @@ private:
             start(next_++, false);
     }
 
+    void add_difference(TrialResult& trial, const ReferenceResult& expected,
+                        const Outcome& outcome) const {
+        constexpr std::size_t inputs_shown = 3;
+        const auto found = outcome.results.find(expected.check.what);
+        if (found == outcome.results.end()) return;
+        const std::string& field = expected.input_field;
+        Difference one =
+            compare(expected.check, expected.items,
+                    expected.is_by_input ? named_by_input(found->second, outcome.inputs, field)
+                                         : found->second);
+        if (one.is_empty()) return;
+        if (!field.empty() && trial.lost_inputs.empty()) {
+            const std::vector<InputRecord> rest =
+                without_result(found->second, outcome.inputs, field);
+            for (const auto place : inputs_of(one.missing, rest, field))
+                if (place && trial.lost_inputs.size() < inputs_shown)
+                    trial.lost_inputs.push_back(
+                        describe(rest[*place], field, Speech(spec_.language)));
+        }
+        trial.differences.push_back(std::move(one));
+    }
+
     void take(FinishedTrial finished) {
         const std::size_t index = finished.tag;
         TrialResult trial{
             .fault = faults_[index], .runs = 1, .duration = finished.outcome.duration};
         trial.fault.is_acks_all = finished.outcome.is_acks_all;
-        for (const auto& [check, items, preexisting] : reference_.results) {
-            const auto found = finished.outcome.results.find(check.what);
-            if (found == finished.outcome.results.end()) continue;
-            if (Difference one = compare(check, items, found->second); !one.is_empty())
-                trial.differences.push_back(std::move(one));
-        }
-        const bool has_failed =
-            finished.outcome.ending != Ending::caught_up || !trial.differences.empty();
+        for (const ReferenceResult& expected : reference_.results)
+            add_difference(trial, expected, finished.outcome);
+        // A program that has repeated its work by chance has still been told a falsehood.
+        const bool has_failed = finished.outcome.ending != Ending::caught_up ||
+                                !trial.differences.empty() ||
+                                finished.outcome.has_lost_acked_results;
         const bool is_injected = finished.outcome.is_injected;
         const auto known = suspects_.find(index);
         if (has_failed) {
@@ -164,16 +192,27 @@ private:
                 remove_folder(known->second.folder);
             }
             finished.outcome.results.clear();
+            finished.outcome.inputs.clear();
             for (const auto& [topic, count] : finished.outcome.unchecked_records)
-                if (count > 0 && !reference_.outcome.written_topics.contains(topic))
+                if (count > 0 && !reference_.outcome.written_topics.contains(topic) &&
+                    std::ranges::count(reference_.plan.baseline.inputs, topic,
+                                       &core::TopicPartition::topic) == 0)
                     trial.detours[topic] = count;
             trial.framework = find_framework(spec_, finished.outcome, finished.folder);
             trial.outcome = std::move(finished.outcome);
             trial.output = last_output(finished.folder);
+            const auto status =
+                trial.is_unfinished() ? TrialStatus::unconfirmed : TrialStatus::failed;
             suspects_[index] = {std::move(trial), std::move(finished.folder)};
-            return is_repeat ? close(index, TrialStatus::failed) : repeats_.push_back(index);
+            return is_repeat ? close(index, status) : repeats_.push_back(index);
         }
         const bool is_first = known == suspects_.end();
+        // A saved failure may need luck, so it does not pass at the first attempt.
+        if (is_first && options_.only && is_injected && ++attempts_[index] < attempts_max) {
+            remove_folder(finished.folder);
+            return repeats_.push_back(index);
+        }
+        if (is_first && options_.only) trial.runs = std::max(attempts_[index], 1);
         if (is_first && options_.only) trial.folder = keep(finished.folder, trial.fault, true);
         remove_folder(finished.folder);
         if (is_first) {
@@ -186,7 +225,9 @@ private:
         }
         TrialResult& earlier = known->second.trial;
         if (++earlier.runs < runs_max(earlier)) return repeats_.push_back(index);
-        const bool was_only_late = !earlier.has_surplus() && !earlier.outcome.has_committed_all;
+        const bool was_only_late = !earlier.has_surplus() &&
+                                   !earlier.outcome.has_lost_acked_results &&
+                                   !earlier.outcome.has_committed_all;
         close(index, was_only_late && is_injected ? TrialStatus::passed : TrialStatus::unconfirmed);
     }
 
@@ -273,10 +314,12 @@ SearchVerdict SearchResult::verdict() const {
     if (is_interrupted) return SearchVerdict::incomplete;
     const bool has_doubt = std::ranges::any_of(trials, [](const TrialResult& trial) {
         return (trial.status == TrialStatus::unconfirmed &&
-                (trial.has_lasting_difference() || trial.fault.is_targeted)) ||
+                (trial.has_lasting_difference() || trial.fault.is_targeted ||
+                 trial.is_unfinished() || trial.outcome.has_lost_acked_results)) ||
                (trial.status == TrialStatus::not_reached && trial.fault.is_targeted);
     });
-    return has_doubt || lacking_sigterm > 0 || !untested_topics.empty() || !silent_groups.empty() ||
+    return has_doubt || std::ranges::any_of(reference, &ReferenceResult::is_short) ||
+                   lacking_sigterm > 0 || !untested_topics.empty() || !silent_groups.empty() ||
                    count(TrialStatus::passed) == 0
                ? SearchVerdict::inconclusive
                : SearchVerdict::passed;

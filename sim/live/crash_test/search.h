@@ -22,8 +22,8 @@ struct SearchOptions {
     /// Nothing: as many as keep the cores busy, by what the run without faults has used.
     std::optional<int> jobs = std::nullopt;
     std::optional<Fault> only = std::nullopt;
-    /// How many items each result must have without faults.
-    std::optional<std::size_t> count = std::nullopt;
+    /// How many items the results must have without faults: one number for all, or one for each.
+    std::vector<std::size_t> counts = {};
     bool keeps_going = false;
     std::vector<Waiver> waivers = {};
     /// Where failed trials are kept. Empty: in a new temporary folder.
@@ -50,7 +50,8 @@ struct TrialResult {
 
     /// Unchecked topics that the program wrote to only with the fault, and their record counts.
     std::map<std::string, std::size_t> detours = {};
-    std::string_view framework = {};  ///< see frameworks.h
+    std::vector<std::string> lost_inputs = {};  ///< what became of the first few, in words
+    std::string_view framework = {};            ///< see frameworks.h
 
     bool has_surplus() const;
     /// Has it stopped short of the end of its input? Then what is missing is still in Kafka.
@@ -58,6 +59,8 @@ struct TrialResult {
         return outcome.has_backlog ||
                (outcome.ending == Ending::stalled && !outcome.has_committed_all);
     }
+    /// The program still has retries to make, so nothing is known to be lost.
+    bool is_unfinished() const { return !outcome.unfinished_topics.empty() && !has_surplus(); }
     /// Whether its results differ in a way that waiting cannot explain.
     bool has_lasting_difference() const {
         return has_surplus() || (outcome.has_committed_all && !differences.empty());
@@ -67,7 +70,13 @@ struct TrialResult {
 struct ReferenceResult {
     ResultCheck check;
     Items items;
-    std::size_t preexisting = 0;  ///< items that are there without the program
+    std::size_t preexisting = 0;   ///< items that are there without the program
+    std::string input_field = {};  ///< see `matching_field`
+    /// Its items differ from run to run, so `items` has the `input_field` of each in their place.
+    bool is_by_input = false;
+    /// Input records have no result, and the user has not said how many results there must be.
+    bool is_short = false;
+    Items inputs_without_result = {};  ///< known only with an `input_field`
 };
 
 enum class SearchVerdict : std::uint8_t {
@@ -80,8 +89,10 @@ enum class SearchVerdict : std::uint8_t {
 
 struct SearchResult {
     std::vector<ReferenceResult> reference;
+    std::size_t inputs = 0;  ///< records, without faults
     std::size_t steps = 0;
     std::size_t planned = 0;
+    std::set<FaultKind> planned_kinds;
     std::set<std::string> rewound_groups;
     std::vector<TrialResult> trials;  ///< in the order of the plan
     int jobs = 1;

@@ -80,6 +80,7 @@ Outcome Trial::run() {
     } else if (has_results && !plan_.is_probe && !is_cancelled_()) {
         server_.end([this] { return !is_cancelled_(); });
         read_topics();
+        read_inputs();
         save_run();
     }
     outcome_.baseline = baseline_;
@@ -87,12 +88,17 @@ Outcome Trial::run() {
 }
 
 void Trial::run_program() {
+    for (const scenario::Topic& topic : spec_.scenario.cluster.topics)
+        for (std::int32_t index = 0; index < topic.partitions; ++index)
+            initial_ends_[{topic.name, index}] =
+                high_watermark_of(server_.run(), {topic.name, index});
     began_ = clock_now();
     for (Instance& instance : instances_) start(instance);
     outcome_.ending = watch();
     outcome_.has_committed_all = !baseline_.commits.empty() && has_committed_all();
     if (outcome_.ending == Ending::stalled) outcome_.detail = backlog();
     if (is_reference()) complete_baseline();
+    if (!is_reference()) outcome_.unfinished_topics = unfinished_topics();
     hooks_.stop_driver();
     stop_program();
     outcome_.has_backlog = !baseline_.commits.empty() && !has_committed_all();

@@ -42,6 +42,7 @@ private:
     struct Member {
         Seconds heard_at = 0;
         GuestLink link;
+        core::Bytes heartbeat = {};  ///< of the classic protocol, for its latest generation
     };
     /// What is known of one process, from its start to its end.
     struct Life {
@@ -114,6 +115,7 @@ private:
     // Results (trial_results.cpp).
     void run_query(const ResultCheck& check);
     void read_topics();
+    void read_inputs();
     void save_run();
 
     // Processes (trial_processes.cpp).
@@ -145,6 +147,8 @@ private:
     void look_for_processing(const Instance* worker);
     bool follows_target(const Instance& instance) const;
     void release();
+    /// Only what this link has sent.
+    void release(GuestLink link);
 
     // Requests to dependencies (trial_proxies.cpp).
     void pump_proxies();
@@ -168,6 +172,9 @@ private:
     std::optional<Ending> ending_of_trial();
     std::string backlog();
     void complete_baseline();
+    std::set<std::string> unfinished_topics();
+    /// Runs ahead of real time, without expiring a member whose process is running.
+    void skip(core::Duration time);
     void skip_rebalance_delay();
     void skip_leftovers();
     bool restart_after_fatal_error();
@@ -230,7 +237,9 @@ private:
     std::size_t steps_at_activity_ = 0;
 
     std::set<core::TopicPartition> fetched_;
-    std::map<std::string, FirstFetch> first_fetches_;  ///< by service
+    std::map<core::TopicPartition, core::Offset> fetched_to_;    ///< the furthest position
+    std::map<core::TopicPartition, core::Offset> initial_ends_;  ///< before the program started
+    std::map<std::string, FirstFetch> first_fetches_;            ///< by service
     /// Late topics that have no input yet, and when they get it at the latest.
     std::map<std::string, std::optional<Seconds>> unwritten_;
     bool was_caught_up_ = false;
@@ -243,6 +252,7 @@ private:
     };
     std::map<std::string, Join> last_joins_;  ///< by service
     std::map<std::string, int> heartbeats_;   ///< by group
+    bool holds_heartbeats_ = false;
     /// The program has not noticed yet that its group has changed.
     Seconds awaits_rejoin_until_ = 0;
 };

@@ -21,6 +21,9 @@ constexpr Seconds stall_max = 10;
 /// The default of auto.commit.interval.ms.
 constexpr Seconds commit_interval = 5;
 constexpr Seconds termination_grace = 10;
+/// As a load balancer without a backend responds (RFC 9110, 15.6.4).
+constexpr std::string_view unavailable =
+    "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
 
 /// The program's own request to join, as a new member would send it.
 std::optional<core::Bytes> join_of_another(const core::SharedBytes& frame) {
@@ -59,6 +62,9 @@ void Trial::inject(const Fault& planned, Instance& instance) {
         case FaultKind::pause: pause(instance); break;
         case FaultKind::rebalance: rebalance(instance); break;
         case FaultKind::outage: outage(fault); break;
+        case FaultKind::http_error:
+            if (target_) relay_.respond(target_->connection, unavailable);
+            break;
         case FaultKind::error_then_kill:
             treat_message(fault);
             kill_after_next_commit(instance);
@@ -224,7 +230,7 @@ void Trial::fail_over() {
     wait_until([] { return false; }, 0.2);
     act({{"do", {{"crash", broker}}}, {"for", "10s"}});
     // The controller notices after broker.session.timeout.ms, which is 9 s by default.
-    server_.skip(core::seconds(11));
+    skip(core::seconds(11));
 }
 
 void Trial::pause(Instance& instance) {
@@ -233,7 +239,7 @@ void Trial::pause(Instance& instance) {
     expire(instance.life);
     server_.skip(core::milliseconds(100));
     for (const std::string& group : instance.life.groups)
-        if (outcome_.share_groups.contains(group)) server_.skip(groups_.group(group).lock_duration);
+        if (outcome_.share_groups.contains(group)) skip(groups_.group(group).lock_duration);
     const bool has_joined = last_joins_.contains(instance.service);
     if (spec_.instances > 1 && has_joined) {
         // Another instance takes over, and gets as far as it can.
@@ -261,8 +267,19 @@ void Trial::rebalance(const Instance& instance) {
     const GuestLink link = server_.switchboard().send_own(join->second.broker, *request);
     server_.skip(core::milliseconds(50));
     awaits_rejoin_until_ = clock_now() + 2 * next_heartbeat_max;
+    // The work would be over before the next heartbeat. So the records come just before the news of
+    // the rebalance, and are still in the program's hands then.
+    const std::optional<GuestInput> fetch =
+        target_ && plan_.fault && plan_.fault->step.name == "Fetch" ? target_->request
+                                                                    : std::nullopt;
+    holds_heartbeats_ = fetch.has_value();
     wait_until([&, before = heartbeats_[group]] { return heartbeats_[group] > before; },
                next_heartbeat_max);
+    if (fetch) {
+        release(fetch->link);
+        wait_until([] { return false; }, 0.15);
+    }
+    holds_heartbeats_ = false;
     release();
     server_.skip(core::milliseconds(50));
     act({{"do", {{"expire", {{"group", group}, {"member", own_client_id}}}}}});

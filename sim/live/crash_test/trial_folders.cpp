@@ -6,6 +6,7 @@
 #include "sim/platform/files.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -14,6 +15,7 @@
 #include <deque>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 namespace brokerscope::sim::crash_test {
 
@@ -58,6 +60,26 @@ std::error_code copy_folder(const fs::path& from, const fs::path& to) {
         if (error) break;
     }
     return error;
+}
+
+/// In a kept trial: what else it has, so that a later one can tell whether the user has added to
+/// it.
+constexpr const char* contents_file = ".contents";
+
+std::string contents_of(const fs::path& folder) {
+    std::set<std::string> lines;
+    std::error_code error, ignored;
+    for (fs::recursive_directory_iterator entry(folder, error), end; !error && entry != end;
+         entry.increment(error))
+        if (const fs::path path = entry->path().lexically_relative(folder);
+            fs::is_regular_file(entry->symlink_status(ignored)) && path != contents_file)
+            lines.insert(fmt::format("{} {}\n", path.generic_string(), entry->file_size(ignored)));
+    return fmt::format("{}", fmt::join(lines, ""));
+}
+
+bool is_untouched_trial(const fs::path& folder) {
+    std::ifstream file(folder / contents_file, std::ios::binary);
+    return file && std::string(std::istreambuf_iterator<char>(file), {}) == contents_of(folder);
 }
 
 }  // namespace
@@ -108,8 +130,10 @@ std::expected<std::string, std::string> keep_trial(const std::string& folder, co
     std::error_code error;
     const std::string name = name_of(fault) + (has_passed ? "-passed" : "");
     fs::path kept = fs::path(out) / name;
-    // A folder that is not a trial is the user's.
-    for (int number = 2; fs::exists(kept, error) && !fs::exists(kept / trial_file, error); ++number)
+    if (const auto written = write_whole_file(folder + "/" + contents_file, contents_of(folder));
+        !written)
+        return std::unexpected(written.error());
+    for (int number = 2; fs::exists(kept, error) && !is_untouched_trial(kept); ++number)
         kept = fs::path(out) / fmt::format("{}.{}", name, number);
     const auto failure = [&](const std::string& why) {
         return std::unexpected(fmt::format("{}: cannot write: {}", kept.generic_string(), why));

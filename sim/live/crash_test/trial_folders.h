@@ -18,8 +18,9 @@ std::string last_lines(const std::string& path);
 std::string last_output(const std::string& folder);
 
 /// Moves a trial's folder into `out`, with the file that repeats it, and returns its new path. An
-/// earlier trial of that name is replaced only by a complete one. After an error, `folder` is
-/// intact. One that has passed gets another name, so that it does not replace its failure.
+/// earlier trial of that name is replaced only by a complete one, and only if the user has not
+/// added or changed a file in it. After an error, `folder` is intact. One that has passed gets
+/// another name, so that it does not replace its failure.
 std::expected<std::string, std::string> keep_trial(const std::string& folder, const Fault& fault,
                                                    const std::string& out, bool has_passed);
 

@@ -182,6 +182,9 @@ std::optional<Ending> Trial::ending_of_trial() {
     });
     const bool has_read = has_read_all();
     const bool has_committed = has_committed_all();
+    // A retry may be due much later, and its record has been fetched already.
+    if (!has_committed && quiet <= patience + settle && !unfinished_topics().empty())
+        return std::nullopt;
     // A job says that it is done by exiting. Until then, it may still write duplicates.
     if (baseline_.is_job && has_read && has_committed && quiet <= patience) return std::nullopt;
     if (is_up && has_read && has_committed && quiet > settle) return Ending::caught_up;
@@ -219,11 +222,52 @@ void Trial::complete_baseline() {
                 groups_.has_committed_all(group, partition))
                 baseline_.commits[group].insert(partition);
     }
+    // A topic for retries is empty without faults, so only its reader shows whose work it is.
+    for (const Instance& instance : instances_) {
+        const std::set<std::string>& groups = instance.life.groups;
+        if (groups.size() != 1 || !baseline_.commits.contains(*groups.begin())) continue;
+        for (const auto& [partition, position] : instance.life.positions)
+            if (!groups_.has_records_from(partition, core::Offset{0}))
+                baseline_.commits[*groups.begin()].insert(partition);
+    }
     if (baseline_.commits.empty())
         baseline_.settling_gap = std::max(baseline_.settling_gap, baseline_.working_gap);
     baseline_.is_always_busy = !baseline_.is_job && clock_.is_always_busy();
+    baseline_.written_topics = outcome_.written_topics;
     baseline_.duration = elapsed();
     outcome_.silent_groups = silent_groups();
+}
+
+std::set<std::string> Trial::unfinished_topics() {
+    std::set<std::string> topics;
+    for (const auto& [group, partitions] : baseline_.commits)
+        for (const core::TopicPartition& partition : partitions)
+            if (outcome_.written_topics.contains(partition.topic) &&
+                !baseline_.written_topics.contains(partition.topic) &&
+                !groups_.has_committed_all(group, partition))
+                topics.insert(partition.topic);
+    return topics;
+}
+
+/// No client is heard meanwhile, so the heartbeats that it would have sent are sent for it. Its
+/// coordinator may move, so they go to every broker.
+void Trial::skip(core::Duration time) {
+    constexpr core::Duration interval = core::seconds(2);
+    constexpr Seconds silence_max = 15;
+    std::vector<core::Bytes> heartbeats;
+    for (const Instance& instance : instances_)
+        for (const auto& [key, member] : instance.life.members)
+            if (!instance.life.is_paused && !member.heartbeat.empty() &&
+                member.heard_at > clock_now() - silence_max)
+                heartbeats.push_back(member.heartbeat);
+    for (; time.ns > 0; time = time - interval) {
+        std::vector<GuestLink> links;
+        for (const core::Bytes& heartbeat : heartbeats)
+            for (std::size_t broker = 0; broker < server_.endpoints().size(); ++broker)
+                links.push_back(server_.switchboard().send_own(broker, heartbeat));
+        server_.skip(std::min(time, interval));
+        for (const GuestLink link : links) server_.switchboard().close_own(link);
+    }
 }
 
 /// A member's session does not run while its JoinGroup or SyncGroup waits. If that goes for all
@@ -292,7 +336,7 @@ void Trial::skip_leftovers() {
         has_leftovers |=
             !is_owned([&](const Life& life) { return life.transactions.contains(id); });
     if (!has_leftovers || std::exchange(has_skipped_leftovers_, true)) return;
-    server_.skip(timeouts_max);
+    skip(timeouts_max);
     clock_.restart();
 }
 

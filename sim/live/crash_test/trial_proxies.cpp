@@ -70,6 +70,8 @@ void Trial::on_proxy_data(ProxyLink& link, const RelayInput& input) {
     const bool is_first_piece = !std::exchange(link.awaits_response, true);
     const bool follows_new = is_first_piece && std::exchange(link.was_new, false);
     if (is_first_piece) link.is_counted = false;
+    if (is_reference() && input.bytes.substr(0, input.bytes.find('\r')).contains(" HTTP/1."))
+        baseline_.http_proxies.insert(input.proxy);
     link.was_new |= is_new;
     // HTTP clients send the same headers each time, and then the body.
     const bool is_step = (is_new || follows_new) && !std::exchange(link.is_counted, true);

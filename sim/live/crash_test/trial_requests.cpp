@@ -3,7 +3,9 @@
 
 #include "core/base/printable.h"
 #include "core/protocol/api_versions.h"
+#include "core/protocol/heartbeat.h"
 #include "core/protocol/message.h"
+#include "core/protocol/sync_group.h"
 #include "sim/live/crash_test/trial.h"
 #include "sim/session/inspect/topic_content.h"
 
@@ -45,6 +47,21 @@ std::string text_of(const ClientRequest& request, const Speech& say) {
     return text;
 }
 
+/// One that keeps the sender of a Heartbeat or a SyncGroup request in its group. The heartbeats of
+/// KIP-848 cannot be repeated for a member, because their responses bring an assignment only once.
+core::Bytes heartbeat_like(ApiKey api, const core::SharedBytes& frame) {
+    const auto like = [](const auto& request) {
+        if (!request) return core::Bytes();
+        return core::encode_request(
+            {ApiKey::heartbeat, 3, 1, std::string(own_client_id)},
+            core::HeartbeatRequest{request->body.group_id, request->body.generation_id,
+                                   request->body.member_id, request->body.group_instance_id});
+    };
+    if (api == ApiKey::heartbeat) return like(core::decode_request<core::HeartbeatRequest>(frame));
+    if (api == ApiKey::sync_group) return like(core::decode_request<core::SyncGroupRequest>(frame));
+    return {};
+}
+
 }  // namespace
 
 void Trial::pump(std::chrono::milliseconds at_most) {
@@ -76,6 +93,17 @@ void Trial::release() {
         server_.deliver(input);
         if (input.kind == GuestInput::Kind::close) links_.erase(input.link);
     }
+}
+
+void Trial::release(GuestLink link) {
+    std::vector<GuestInput> others;
+    for (GuestInput& input : std::exchange(held_, {})) {
+        if (input.link == link && input.kind == GuestInput::Kind::frame && !links_[link].is_dead)
+            server_.deliver(input);
+        else
+            others.push_back(std::move(input));
+    }
+    held_ = std::move(others);
 }
 
 void Trial::note_client(const GuestInput& input) {
@@ -159,7 +187,9 @@ void Trial::note_membership(Instance& instance, const ClientRequest& request,
         for (auto& [key, member] : life.members)
             if (member.link == input.link) member.heard_at = 0;
     if (!request.member.empty() && !request.leaves && (is_heartbeat || may_wait))
-        life.members[{request.group, request.member}] = {clock_now(), input.link};
+        life.members[{request.group, request.member}] = {clock_now(), input.link,
+                                                         heartbeat_like(request.api, input.frame)};
+    links_[input.link].is_held |= is_heartbeat && holds_heartbeats_;
     links_[input.link].joining_since = may_wait ? std::optional(clock_now()) : std::nullopt;
     if (is_heartbeat) ++heartbeats_[request.group];
     if (request.joins) {
@@ -176,6 +206,7 @@ bool Trial::note_fetch(Instance& instance, const ClientRequest& request) {
     for (const auto& [partition, number] : request.partitions) {
         const bool is_first =
             instance.life.positions.insert_or_assign(partition, core::Offset{number}).second;
+        fetched_to_[partition] = std::max(fetched_to_[partition], core::Offset{number});
         outcome_.has_jumped_ahead |=
             is_first && number > 0 && plan_.late_topics.contains(partition.topic);
         if (fetched_.insert(partition).second)

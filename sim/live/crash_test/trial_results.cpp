@@ -98,12 +98,39 @@ void Trial::read_topics() {
         outcome_.unchecked_records[topic] = records_of(topic).size();
 }
 
+void Trial::read_inputs() {
+    const scenario::Scenario whole = server_.run().whole_scenario();
+    for (const scenario::Topic& topic : whole.cluster.topics) {
+        if (std::ranges::count(fetched_, topic.name, &core::TopicPartition::topic) == 0) continue;
+        for (StoredRecord& record :
+             content_of(server_.run(), topic, ContentChoice{.reads_committed = true})) {
+            const core::TopicPartition partition{topic.name, record.partition};
+            const core::Offset offset = record.offset;
+            if (!fetched_.contains(partition) || (outcome_.written_topics.contains(topic.name) &&
+                                                  offset >= initial_ends_[partition]))
+                continue;
+            const bool is_committed = std::ranges::any_of(outcome_.groups, [&](const auto& group) {
+                const auto& offsets = groups_.group(group).offsets;
+                return offsets.contains(partition) && offsets.at(partition) > offset;
+            });
+            outcome_.inputs.push_back({topic.name, offset.value, std::move(record),
+                                       offset < fetched_to_[partition], is_committed});
+        }
+    }
+}
+
 void Trial::save_run() {
     Run& run = server_.run();
     const Report report = run.report();
     for (const CheckRow& row : report.checks) {
-        if (row.name == "lost-acked")
+        if (row.name == "lost-acked") {
             outcome_.lost_acked = std::max(outcome_.lost_acked, row.found);
+            for (const CheckRow::Seen& seen : row.witnesses)
+                for (const ResultCheck& check : spec_.checks)
+                    outcome_.has_lost_acked_results |=
+                        std::ranges::count(check.topics(),
+                                           seen.partition.substr(0, seen.partition.rfind('/'))) > 0;
+        }
         if (row.name == "dup-log")
             outcome_.duplicated_by_retry = std::max(outcome_.duplicated_by_retry, row.found);
     }

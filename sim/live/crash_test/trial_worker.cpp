@@ -52,17 +52,19 @@ inline void from_json(const nlohmann::json& from, StoredRecord& to) {
 namespace brokerscope::sim::crash_test {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Step, name, topic, nth, proxy, service)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(InputRecord, topic, offset, record, is_fetched, is_committed)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Moment, at, instance, text, is_fault, service)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Baseline, inputs, commits, is_job, has_input, constant_signs,
                                    is_always_busy, processing_delays, startup, commit_delay,
-                                   working_gap, settling_gap, duration)
+                                   working_gap, settling_gap, duration, http_proxies,
+                                   written_topics)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, ending, detail, is_injected, has_committed_all,
                                    has_exited, needed_restart, results, written_topics, groups,
                                    share_groups, steps, baseline, timeline, lost_acked,
                                    duplicated_by_retry, is_acks_all, had_committed_at_fault,
                                    has_jumped_ahead, has_backlog, skipped_topics, unchecked_records,
                                    fields, silent_groups, clients, hook_output, proxy_errors,
-                                   duration)
+                                   duration, inputs, unfinished_topics, has_lost_acked_results)
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, step, is_targeted, is_acks_all)
 inline void to_json(nlohmann::json& to, const std::optional<Fault>& from) {

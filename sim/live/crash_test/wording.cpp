@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -49,6 +50,7 @@ std::string describe_alone(const Fault& fault, const Speech& say) {
                                 "从{} 起中断：所有连接都被重置", step);
             return say.fill("an outage from {} on: every Produce gets {}",
                             "从{} 起中断：每个 Produce 都得到 {}", step, error_of(fault));
+        case FaultKind::http_error: return say.fill("{} gets HTTP 503", "{} 得到 HTTP 503", step);
         case FaultKind::lose_request: return say.fill("{} is lost", "{} 丢失", step);
         case FaultKind::lose_response:
             return say.fill("the response to {} is lost", "{} 的响应丢失", step);
@@ -71,6 +73,34 @@ std::string describe(const Fault& fault, const Speech& say) {
     const std::string& service = fault.step.service;
     return describe_alone(fault, say) +
            (service.empty() ? "" : say.fill(", in {}", "（{}）", core::printable(service)));
+}
+
+std::string describe(const TrialResult& trial, const Speech& say) {
+    const bool has_failed =
+        trial.status == TrialStatus::failed || trial.status == TrialStatus::unconfirmed;
+    if (!has_failed || trial.outcome.is_injected) return describe(trial.fault, say);
+    return say.fill("without any fault, because the planned one never fired ({})",
+                    "没有任何故障，因为计划的故障没有触发（{}）", describe(trial.fault, say));
+}
+
+std::string describe(const InputRecord& input, const std::string& field, const Speech& say) {
+    return say.fill("{} ({}/{}, offset {}) was {}, and has no result",
+                    "{}（{}/{}，偏移量 {}）{}，但没有结果", some_of({item_of(input.record, field)}),
+                    core::printable(input.topic), input.record.partition, input.offset,
+                    input.is_committed && input.is_fetched
+                        ? say("fetched and committed", "已拉取并提交")
+                    : input.is_committed ? say("committed", "已提交")
+                                         : say("not committed", "未提交"));
+}
+
+std::string describe_counts(std::size_t inputs, std::span<const ReferenceResult> results,
+                            const Speech& say) {
+    std::vector<std::size_t> counts;
+    for (const ReferenceResult& one : results) counts.push_back(one.items.size() - one.preexisting);
+    const std::string out = fmt::format("{}", fmt::join(counts, " + "));
+    return inputs > 0
+               ? say.fill("{} in, {} out", "输入 {} 条，输出 {} 条", inputs, out)
+               : say.fill("No input from Kafka, {} out", "没有来自 Kafka 的输入，输出 {} 条", out);
 }
 
 std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& say) {
@@ -102,6 +132,10 @@ std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& s
                                      "{1} 中有 {0} 项只在故障时出现：{2}", one.unexpected.size(),
                                      name, some_of(one.unexpected)));
     }
+    if (trial.outcome.has_lost_acked_results)
+        lines.push_back(say.fill("{} acknowledged records were lost with their broker",
+                                 "{} 条已确认的消息随 Broker 一起丢失", trial.outcome.lost_acked));
+    lines.insert(lines.end(), trial.lost_inputs.begin(), trial.lost_inputs.end());
     for (const auto& [topic, count] : trial.detours)
         lines.push_back(say.fill("{} went to {}, which gets no records without faults",
                                  "{} 条消息写入了 {}，没有故障时它不会收到消息", count,

@@ -5,6 +5,7 @@
 #include "sim/scenario/speech.h"
 #include "sim/tell/report/report_text.h"
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,13 @@ namespace brokerscope::sim::crash_test {
 
 /// Such as `SIGKILL after OffsetCommit 1 has taken effect`.
 std::string describe(const Fault& fault, const Speech& say);
+/// Its fault, unless it has failed before that fired.
+std::string describe(const TrialResult& trial, const Speech& say);
+/// What became of one that has no result. `field` names it.
+std::string describe(const InputRecord& input, const std::string& field, const Speech& say);
+/// `20 in, 20 out`
+std::string describe_counts(std::size_t inputs, std::span<const ReferenceResult> results,
+                            const Speech& say);
 
 /// What was lost or duplicated, or how the program failed to finish. A line for each.
 std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& say);

@@ -8,3 +8,4 @@ with: ["redis-server --bind 127.0.0.1 --port {port:redis} --dir {folder}"]
 proxy: {redis: "127.0.0.1:{port:redis}"}
 input: {orders: orders.jsonl}
 exactly-once: ["cmd:redis-cli -p {port:redis} get total"]
+count: 1  # one sum for all orders

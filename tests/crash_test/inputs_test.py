@@ -1,0 +1,79 @@
+"""Every input record is accounted for, and faults meet the program in the middle of its work."""
+
+import json
+
+import pytest
+
+OUT = ("--at-least-once", "cmd:cat out.txt")
+
+
+@pytest.fixture
+def orders(project):
+    """The options for five orders."""
+    project.write("orders.txt", "".join(f'{{"id": "order-{n}"}}\n' for n in range(1, 6)))
+    return "--input", "orders=orders.txt"
+
+
+@pytest.fixture
+def api(orders):
+    """The same with an HTTP server behind a proxy, and a topic for retries."""
+    options = [*orders, *OUT, "--topic", "retry", "--with", "python3 api.py {port:a} {folder}/out.txt"]
+    return [*options, "--proxy", "api=127.0.0.1:{port:a}", "--env", "API={proxy:api}"]
+
+
+def test_fewer_results_than_input_pass_only_with_their_count(project, orders):
+    words = [*orders, *OUT, *project.trial("kill-before", "Fetch"), "--", "python3", "drops_last.py"]
+    done = project.search(*words)
+    assert (done.returncode, done.stdout.splitlines()[0]) == (1, "5 in, 3 out")
+    assert "2 have no result" in done.stdout
+    assert "order-4" in done.stdout
+    assert "add --count 3." in done.stdout
+    assert project.report("--count", "3", *words)["verdict"] == "passed"
+    total = ["--at-least-once", "cmd:wc -l < out.txt", "--count", "1", "--count", "3"]
+    assert project.report(*total, *words)["verdict"] == "passed"
+
+
+def test_a_failover_does_not_expire_a_running_member(project, orders):
+    trial = project.trial("failover", "Produce", topic="invoices")
+    failure = project.failure(*orders, "--topic", "invoices", *trial, "--", "python3", "acks_one.py")
+    assert "acks=all" in failure["fix"]
+    assert "order-1" in failure["differences"][0]["missing"][0]
+
+
+def test_a_rebalance_meets_a_full_buffer(project, orders):
+    words = [*orders, *OUT, *project.trial("rebalance", "Fetch"), "--", "python3", "buffered.py"]
+    assert project.failure(*words)["targeted"]
+    assert project.report("--env", "FIXED=1", *words)["verdict"] == "passed"
+
+
+def test_an_ignored_http_status_loses_a_record_that_is_named(project, api):
+    words = [*api, *project.trial("http-error", "request", proxy="api", nth=2)]
+    failure = project.failure(*words, "--", "python3", "calls_api.py")
+    assert "order-2" in failure["harm"][-1]
+    assert "(orders/0, offset 1) was fetched and committed" in failure["harm"][-1]
+    assert json.loads((project.folder / failure["file"]).read_text())["brokerscope.trial"] == 3
+
+
+def test_records_in_a_retry_topic_are_unfinished_work(project, api):
+    trial = project.trial("http-error", "request", proxy="api")
+    words = [*api, *trial, "--env", "FIXED=1", "--", "python3", "calls_api.py"]
+    assert project.report("--env", "DELAY=5", *words)["verdict"] == "passed"
+    late = project.report("--env", "DELAY=600", "--patience", "1s", *words)
+    assert late["verdict"] == "inconclusive"
+    assert "records to process in retry" in late["doubts"][0]
+
+
+def test_repeating_a_trial_keeps_the_files_of_the_user(project):
+    trial = project.trial("fatal-error", "Produce", topic="invoices")
+    words = ["two.yaml", "--out", "out", *trial, "--", "python3", "unchecked.py"]
+    folder = project.failure(*words)["folder"]
+    assert project.failure(*words)["folder"] == folder
+    notes = project.write(f"{folder}/work/notes.md", "mine")
+    assert project.failure(*words)["folder"] != folder
+    assert notes.read_text() == "mine"
+
+
+def test_a_saved_trial_passes_only_after_three_runs(project):
+    options = project.trial("kill-before", "Fetch")
+    report = project.report("two.yaml", *options, "--", "python3", "stage.py", "orders", "invoices")
+    assert (report["verdict"], report["trials"][0]["runs"]) == ("passed", 3)
