@@ -21,7 +21,7 @@ brokerscope_library(gui/app QT
         window_sandbox.cpp
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/teach/lesson/model
             sim/teach/lesson/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace
-            sim/scenario gui/editor gui/audit sim/teach/problems sim/teach/actions
+            sim/scenario gui/editor gui/audit sim/teach/problems sim/teach/actions sim/tell/stage
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

@@ -250,7 +250,7 @@ std::optional<SaveResult> Editing::save(const QString& file) {
     if (now->path.empty()) {
         const Position at = workspace_.playback()->position();
         text = with_moment(portable_text(now.get(), workspace_.recording()), workspace_.recording(),
-                           at.time, at.event);
+                           at.time, at.event, workspace_.viewer().layer_choices());
     }
     if (!text) return std::nullopt;
     const QString bytes = has_crlf_ ? toQt(*text).replace(u"\n"_s, u"\r\n"_s) : toQt(*text);

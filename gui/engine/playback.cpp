@@ -11,8 +11,14 @@ Playback::Playback(RecordingPtr recording, QObject* parent)
     : QObject(parent), Playhead(std::move(recording)) {
     timer_.setTimerType(Qt::PreciseTimer);
     timer_.setInterval(16);
-    connect(&timer_, &QTimer::timeout, this,
-            [this] { advance(std::min(static_cast<double>(real_.restart()) / 1000, 0.1)); });
+    connect(&timer_, &QTimer::timeout, this, [this] {
+        const qint64 passed = real_.nsecsElapsed();
+        real_.start();
+        advance(std::min(static_cast<double>(passed) / 1e9, 0.1));
+        if (playing()) return;
+        if (!is_moving()) timer_.stop();
+        Q_EMIT settling();
+    });
 }
 
 bool Playback::towards(std::string_view entity, bool forward) {
@@ -28,7 +34,10 @@ void Playback::setTimerRunning(bool running) {
 }
 
 void Playback::on_playing_changed(bool playing) {
-    setTimerRunning(playing && use_timer_);
+    // Without a timer, nothing would bring the picture to rest.
+    if (!playing && !use_timer_) come_to_rest();
+    setTimerRunning(is_moving() && use_timer_);
+    if (!playing) Q_EMIT settling();
     Q_EMIT playingChanged(playing);
 }
 

@@ -53,6 +53,8 @@ public:
 
 Q_SIGNALS:
     void moved();
+    /// The cursor stands still, and the picture is coming to rest.
+    void settling();
     void playingChanged(bool playing);
     void speedChanged();
     /// The stop of `playTo`.

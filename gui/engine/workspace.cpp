@@ -1,6 +1,7 @@
 #include "gui/engine/workspace.h"
 
 #include "gui/engine/entity_ref.h"
+#include "gui/engine/system_motion.h"
 #include "sim/judge/trace/carriers.h"
 #include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/record_at.h"
@@ -28,7 +29,7 @@ Workspace::Workspace(QObject* parent) : QObject(parent), theme_(&scene::light_th
     const QString usual = chinese ? QStringLiteral("zh") : QStringLiteral("en");
     language_ = settings_.text(language_key, usual) == QStringLiteral("zh") ? "zh" : "en";
     theme_ = &scene::theme_named(fromQt(settings_.text(theme_key, QStringLiteral("light"))));
-    reduced_motion_ = settings_.flag(motion_key);
+    reduced_motion_ = settings_.flag(motion_key, systemReducesMotion());
     connect(&engine_, &Engine::busyChanged, this, &Workspace::busyChanged);
     connect(&engine_, &Engine::progressed, this, &Workspace::progressed);
 }
@@ -118,6 +119,7 @@ void Workspace::use(RecordingPtr recording, std::optional<core::Instant> time) {
         Q_EMIT moved();
         Q_EMIT pictureChanged();
     });
+    connect(playback_.get(), &Playback::settling, this, &Workspace::pictureChanged);
     connect(playback_.get(), &Playback::playingChanged, this, &Workspace::playingChanged);
     connect(playback_.get(), &Playback::speedChanged, this, [this] {
         const double seconds = playback_->hopSeconds();

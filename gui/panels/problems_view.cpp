@@ -186,7 +186,13 @@ void ProblemsPanel::addSteps(QBoxLayout& column, const sim::Diagnosis& diagnosis
 void ProblemsPanel::markStep() {
     if (!problems_ || problems_->recording() != workspace_.sharedRecording()) return;
     const auto current = problems_->step_at(workspace_.playback()->position().event);
-    for (std::size_t i = 0; i < steps_.size(); ++i) steps_[i]->setChecked(current == i);
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+        // A panel that has just been filled keeps its cause in view.
+        if (current == i && !steps_[i]->isChecked() && steps_[i]->isVisible() &&
+            workspace_.playback()->position() != left_at_)
+            scroll_->ensureWidgetVisible(steps_[i], 0, 0);
+        steps_[i]->setChecked(current == i);
+    }
 }
 
 void ProblemsPanel::addRecords(QBoxLayout& column) {

@@ -45,7 +45,7 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
         side.title->hide();
         side.canvas->setMinimumSize(240, 120);
         side.canvas->setSource(
-            [this, i](sim::scene::Size size) { return picture(i, shows(), size, i == 0); });
+            [this, i](sim::scene::Size size) { return picture(i, shows(), size, true); });
         connect(side.disk, &DiskWatch::changed, side.canvas, &Canvas::refresh);
         table->addWidget(side.title, 0, static_cast<int>(i));
         table->addWidget(side.canvas, 1, static_cast<int>(i));
@@ -80,18 +80,19 @@ void WorldPanel::followWorkspace() {
 }
 
 sim::scene::DrawList WorldPanel::picture(std::size_t side, Shows view, sim::scene::Size size,
-                                         bool has_controls) {
+                                         bool is_on_screen) {
     if (!workspace_.isOpen() || (side == 1 && !comparing()))
         return {.size = size, .ground = workspace_.theme().ground};
     const std::array<sim::Playhead*, 2> runs{workspace_.playback(), second_.get()};
     if (comparing()) {
         second_->set_hop_seconds(runs[0]->hop_seconds());
-        second_->seek(second_position_());
+        second_->follow(*runs[0], second_position_());
     }
     workspace_.viewer().set_document(is_document_ && is_document_());
-    return workspace_.viewer().draw(
-        view, {*runs[side], runs[1 - side], sides_[side].disk->view(), has_controls},
-        workspace_.look(size));
+    return workspace_.viewer().draw(view,
+                                    {*runs[side], runs[1 - side], sides_[side].disk->view(),
+                                     is_on_screen && side == 0, is_on_screen},
+                                    workspace_.look(size));
 }
 
 sim::scene::DrawList WorldPanel::exported(Shows view) {

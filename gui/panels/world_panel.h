@@ -77,7 +77,7 @@ private:
     };
 
     sim::scene::DrawList picture(std::size_t side, Shows view, sim::scene::Size size,
-                                 bool has_controls);
+                                 bool is_on_screen);
     void followWorkspace();
     void repaintPictures();
     void tellTimes();

@@ -37,6 +37,7 @@ std::string_view controlOf(const QKeyEvent& event) {
         case Qt::Key_End: return "live";
         case Qt::Key_BracketLeft: return "slower";
         case Qt::Key_BracketRight: return "faster";
+        case Qt::Key_T: return "real-time";
         case Qt::Key_Escape: return "cancel";
         default: return {};
     }
@@ -48,8 +49,9 @@ SandboxPage::SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent
     : Canvas(u"sandbox"_s, parent), workspace_(workspace), manual_(manual_time) {
     setSource([this](sim::scene::Size size) {
         screen_.set_preferences({.reduces_motion = workspace_.reducedMotion(),
-                                 .is_presenting = workspace_.presenter()});
-        return screen_.draw(workspace_.theme(), workspace_.language(), size);
+                                 .is_presenting = workspace_.presenter(),
+                                 .follows_story = !manual_});
+        return screen_.frame(workspace_.theme(), workspace_.language(), size);
     });
     // Records come and go, so the keyboard reaches them through the scoreboard.
     setWalks({"button:", "node:", "group:", "partition:"});
@@ -159,6 +161,8 @@ void SandboxPage::press(std::string_view entity, double across) {
             break;
         case sandbox::Request::none: break;
     }
+    // A script expects to see what its click did, without letting time pass.
+    if (manual_) screen_.come_to_rest();
     Q_EMIT changed();
     refresh();
 }

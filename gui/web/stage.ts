@@ -15,7 +15,7 @@ const tools = [
 ]
 const controls: Record<string, string> = {
   ' ': 'play', 'ArrowLeft': 'back', 'ArrowRight': 'forward', 'Home': 'start', 'End': 'live',
-  '[': 'slower', ']': 'faster', 'Escape': 'cancel',
+  '[': 'slower', ']': 'faster', 't': 'real-time', 'Escape': 'cancel',
 }
 
 function controlOf({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): string | undefined {

@@ -2,6 +2,7 @@
 
 #include "sim/app/web/run_files.h"
 #include "sim/teach/document/completion.h"
+#include "sim/teach/document/saved_moment.h"
 #include "sim/teach/document/settings_form.h"
 
 #include <algorithm>
@@ -137,10 +138,13 @@ std::optional<Reply> DocumentCommands::on_search(std::string_view name, const Js
 
 std::optional<Reply> DocumentCommands::command(std::string_view name, const Json& request) {
     if (name == "complete") return completions_json(request.at("before"), context_.language);
-    if (name == "save" && request.at("kind") == "scenario" && !screen_.recording()->was_served())
-        return Json{
-            {"download",
-             {{"name", screen_.recording()->scenario().id + ".yaml"}, {"text", portable_text()}}}};
+    if (name == "save" && request.at("kind") == "scenario" && !screen_.recording()->was_served()) {
+        const Recording& run = *screen_.recording();
+        const Position at = screen_.playhead().position();
+        const std::string text =
+            with_moment(portable_text(), run, at.time, at.event, screen_.viewer().layer_choices());
+        return Json{{"download", {{"name", run.scenario().id + ".yaml"}, {"text", text}}}};
+    }
     if (name == "prolong" && !screen_.recording()->was_served()) {
         const Position at = screen_.playhead().position();
         const Continuation longer = continuation_of(*screen_.recording(), at.time, at.event);

@@ -39,7 +39,8 @@ public:
         screen_.playhead().advance(seconds);
         controller_->on_moved();
         if (Reel* beside = screen_.beside())
-            beside->seek(lesson::position_beside(player(), screen_.playhead()));
+            beside->follow(screen_.playhead(),
+                           lesson::position_beside(player(), screen_.playhead()));
         Frame frame = screen_.frame(size, bar_width);
         if (!chart_.bars.empty() && (!context_.is_slide || screen_.playhead().at_end())) {
             const double scale = size.width < narrow_width ? 0.75 : 1;

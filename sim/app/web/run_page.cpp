@@ -40,7 +40,9 @@ public:
         Reel& playhead = screen_.playhead();
         playhead.advance(seconds);
         if (Reel* beside = screen_.beside())
-            beside->seek(playhead.at_end() ? beside->recording().end() : playhead.time());
+            beside->follow(playhead,
+                           beside->position_at(playhead.at_end() ? beside->recording().end()
+                                                                 : playhead.time()));
         // They take height that a small window or a second stage needs.
         constexpr double roomy = 520;
         const bool has_tracks = !context_.is_slide && screen_.beside() == nullptr &&

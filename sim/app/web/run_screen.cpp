@@ -95,7 +95,8 @@ Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {
         .other = is_first ? beside_.get() : reel_.get(),
         .disk = place ? reel.disk(*place, context_.working({"Reading the disk…", "正在读取磁盘…"}))
                       : nullptr,
-        .has_controls = is_first && !context_.is_slide};
+        .has_controls = is_first && !context_.is_slide,
+        .is_animated = true};
     const auto height = static_cast<int>(area.height / scale);
     return {{area.x, area.y},
             scale,
@@ -103,7 +104,7 @@ Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {
 }
 
 Frame RunScreen::frame(scene::Size size, double bar_width) {
-    Frame frame{.is_moving = reel_->playing()};
+    Frame frame{.is_moving = reel_->is_moving()};
     const bool is_narrow = size.width < narrow_width;
     scene::Rect area{0, 0, std::max(size.width, 240.0), std::max(size.height, 200.0)};
     if (beside_ != nullptr && !is_narrow) area.width = static_cast<int>(area.width / 2);

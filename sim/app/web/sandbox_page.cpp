@@ -17,14 +17,14 @@ public:
     sandbox::Screen& built() { return built_; }
 
     Frame frame(double seconds, scene::Size size, double /*bar_width*/) override {
-        built_.set_preferences(
-            {.reduces_motion = context_.reduces_motion, .is_slide = context_.is_slide});
+        built_.set_preferences({.reduces_motion = context_.reduces_motion,
+                                .is_slide = context_.is_slide,
+                                .follows_story = true});
         built_.advance(seconds);
         Frame frame{.is_moving = built_.status().is_moving};
         frame.panes.push_back(
-            {.list = size.width < narrow_width && !context_.is_slide
-                         ? built_.draw_upright(*context_.theme, context_.language, size.width)
-                         : built_.draw(*context_.theme, context_.language, size)});
+            {.list = built_.frame(*context_.theme, context_.language, size,
+                                  size.width < narrow_width && !context_.is_slide)});
         frame.state["isAiming"] = built_.status().is_aiming;
         return frame;
     }

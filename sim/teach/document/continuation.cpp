@@ -63,12 +63,15 @@ Continuation continuation_of(const Recording& recording, core::Instant time,
 }
 
 std::string with_moment(std::string text, const Recording& run, core::Instant time,
-                        trace::EventId event) {
+                        trace::EventId event, std::span<const std::string> layers) {
     const scenario::Scenario& story = run.scenario();
     if (!story.until || story.until->written_kind != never_seen) return text;
     if (text.ends_with('\n')) text.pop_back();
-    return fmt::format("{}{}2 {} {} {}\n", text, continuation_marker,
-                       core::number_of(story.cluster.fixes.behavior_level()), time.ns, event.value);
+    text +=
+        fmt::format("{}2 {} {} {}", continuation_marker,
+                    core::number_of(story.cluster.fixes.behavior_level()), time.ns, event.value);
+    for (const std::string& layer : layers) text += " " + layer;
+    return text + "\n";
 }
 
 std::optional<Continuation> parse_continuation(std::string_view file) {

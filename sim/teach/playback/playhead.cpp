@@ -188,6 +188,7 @@ bool Playhead::jump(std::size_t place, core::Instant time) {
     const Position before = position();
     put(place, time);
     if (position() == before) return false;
+    motion_.cut();
     on_moved();
     return true;
 }

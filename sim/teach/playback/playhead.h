@@ -3,8 +3,9 @@
 //
 // A position is what has been applied (entries of the trace) and a virtual instant not before the
 // last of them: messages fly between two events. It never passes the horizon. The pure heart is
-// `advance(real seconds)`; the host calls it for every frame while playing.
-// The picture is a function of position and speed only, however the cursor got there.
+// `advance(real seconds)`; the host calls it for every frame while `is_moving()`.
+// A still is a function of position and speed only, however the cursor got there. So is a frame of
+// a run that plays (sim/tell/scene/motion.h).
 
 #include "sim/judge/view/history_writer.h"
 #include "sim/judge/view/view_timeline.h"
@@ -12,6 +13,7 @@
 #include "sim/teach/playback/story_clock.h"
 #include "sim/tell/scene/load_chart.h"
 #include "sim/tell/scene/moment.h"
+#include "sim/tell/scene/motion.h"
 #include "sim/tell/scene/ownership.h"
 
 #include <cstdint>
@@ -134,6 +136,17 @@ public:
     /// Moves on by so much time of the screen. Pure but for the cursor.
     void advance(double seconds);
 
+    // Motion.
+    using Painter = std::function<scene::DrawList(const scene::Moment&)>;
+    /// The picture that `painter` draws, with everything that is on its way where it is now. The
+    /// painter is kept until the next call, so it must own what it uses. See `Motion::frame`.
+    scene::DrawList frame(Painter painter, std::uint64_t setup);
+    /// It plays, or its picture has not come to rest yet.
+    bool is_moving() const { return playing_ || motion_.has_begun(); }
+    void come_to_rest() { motion_.cut(); }
+    /// Like `seek`, for the second run of a comparison: it moves whenever `leader` does.
+    void follow(const Playhead& leader, const Position& position);
+
     // What may be seen. Nothing behind the horizon is ever applied.
     void set_horizon(const Position& horizon);
     void clear_horizon();
@@ -158,6 +171,9 @@ private:
     void plan_story();
     const StoryClock* running_clock() const;
     StoryClock::Pace pace() const;
+    std::size_t place_after(core::Instant time);
+    void take_beats(core::Instant until, double seconds);
+    void take_beat();
 
     std::shared_ptr<const Recording> recording_;
     TraceReader reader_;
@@ -187,6 +203,8 @@ private:
     bool express_ = false;
     bool is_real_time_ = false;
     bool reduced_motion_ = false;
+    scene::Motion motion_;
+    Painter painter_;
     std::optional<std::vector<scene::LoadPoint>> load_;
     std::optional<scene::Ownership> ownership_;
     std::vector<trace::Event> lately_;

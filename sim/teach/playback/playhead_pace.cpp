@@ -40,6 +40,7 @@ void Playhead::set_real_time(bool is_real) {
 
 void Playhead::set_reduced_motion(bool reduced) {
     reduced_motion_ = reduced;
+    motion_.cut();
     clock_ = time_;
 }
 
@@ -126,8 +127,13 @@ void Playhead::play_to(const Position& stop, double pace) {
     play();
 }
 
+std::size_t Playhead::place_after(core::Instant time) {
+    return std::min(reader_.lower_bound(time + core::Duration{1}), place_limit_);
+}
+
 void Playhead::advance(double seconds) {
-    if (!playing_ || seconds <= 0) return;
+    if (seconds <= 0) return;
+    if (!playing_) return motion_.rest(seconds, [this] { return painter_(moment()); });
     const Position before = position();
     const StoryClock::Pace pace_before = pace();
     if (!story_clock_ && !to_stop_) plan_story();
@@ -136,7 +142,8 @@ void Playhead::advance(double seconds) {
         clock != nullptr ? clock->time_at(clock->seconds_at(clock_) + (seconds * speed()))
                          : clock_ + from_seconds(rate() * seconds);
     const core::Instant to = std::min(std::max(wanted, clock_ + core::Duration{1}), time_limit());
-    const std::size_t place = std::min(reader_.lower_bound(to + core::Duration{1}), place_limit_);
+    const std::size_t place = place_after(to);
+    if (!reduced_motion_ && motion_.is_watched_for(seconds)) take_beats(to, seconds);
     if (!reduced_motion_ || express_ || to == time_limit()) {
         put(place, to);
     } else {

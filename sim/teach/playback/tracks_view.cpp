@@ -37,7 +37,7 @@ public:
         begin_row("faults", pad_.say("Faults and problems", "故障和问题"),
                   labels_of(tracks.faults));
         paint_spans(tracks.faults, theme_.hairline, playhead.recording().harms());
-        paint_harms(playhead.recording().harms());
+        const scene::Rect faults_row = row_;
         begin_row("leaders", pad_.say("Leader of {}", "{} 的 Leader", tracks.partition),
                   labels_of(tracks.leaders));
         paint_spans(tracks.leaders, theme_.follower);
@@ -49,6 +49,9 @@ public:
         const double x = x_of(playhead.time());
         pad_.sketch.box({x - 1.5, track_height - 4, 3, TracksView::height - track_height + 2}, 1.5,
                         {theme_.attention}, {theme_.ink, 1});
+        // A run opens on its problem, whose sign the cursor must not hide.
+        row_ = faults_row;
+        paint_harms(playhead.recording().harms());
     }
 
 private:
@@ -103,7 +106,7 @@ private:
         const scene::Rect place{16, row_.y, track_names - 22, row_.height};
         pad_.sketch.begin(scene::EntityKind::mark, fmt::format("mark:track:{}", id), place, name,
                           std::move(description));
-        pad_.sketch.text(place, name, pad_.quiet(13));
+        pad_.write(place, {name}, pad_.plain(14));
         pad_.sketch.end();
     }
 

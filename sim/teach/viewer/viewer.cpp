@@ -3,6 +3,7 @@
 #include "sim/teach/viewer/viewer.h"
 
 #include "sim/scenario/forms.h"
+#include "sim/scenario/layer_words.h"
 #include "sim/tell/scene/disk.h"
 #include "sim/tell/scene/logs.h"
 
@@ -55,6 +56,16 @@ void Viewer::resume(Playhead& run, const Continuation& from) {
         if (layer.substr(1) != "score")
             choices_.press((layer.starts_with('+') ? "button:show:" : "button:hide:") +
                            layer.substr(1));
+}
+
+std::vector<std::string> Viewer::layer_choices() const {
+    std::vector<std::string> words;
+    for (const std::string_view word : scenario::layer_words) {
+        const stage::Layer layer = stage::layer_named(word).value_or(stage::Layer::score);
+        if (staging().shown.has(layer) || staging().hidden.has(layer))
+            words.push_back(fmt::format("{}{}", staging().shown.has(layer) ? '+' : '-', word));
+    }
+    return words;
 }
 
 void Viewer::reset() {

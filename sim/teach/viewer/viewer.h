@@ -36,6 +36,8 @@ public:
     void set_document(bool is_document) { is_document_ = is_document; }
     /// Shows the moment and the layers of `from`, whose run this is.
     void resume(Playhead& run, const Continuation& from);
+    /// The user's choices, as `Continuation::layers`.
+    std::vector<std::string> layer_choices() const;
     /// Call when another file has been opened.
     void reset();
 
@@ -50,6 +52,7 @@ public:
         Playhead* other = nullptr;       ///< of a comparison, for a common scale
         const DiskView* disk = nullptr;  ///< at `disk_place`; null: it is not known yet
         bool has_controls = false;
+        bool is_animated = false;  ///< else it is the still, even while the run plays
     };
     scene::DrawList draw(View view, const Pane& pane, scene::Look look);
 

@@ -1,5 +1,6 @@
 // The pictures. See viewer.h.
 
+#include "core/base/hash.h"
 #include "sim/teach/viewer/viewer.h"
 #include "sim/tell/scene/disk.h"
 #include "sim/tell/scene/durability.h"
@@ -39,7 +40,17 @@ scene::DrawList Viewer::draw_stage(const Pane& pane, const scene::Look& look) {
         options.scores = scores_of(pane.run).at(pane.run.view().last_event());
         options.zoom_hides_clients = true;
     }
-    return stage::draw(pane.run.moment(), look, aim(pane.run).with_targets(std::move(options)));
+    options = aim(pane.run).with_targets(std::move(options));
+    if (!pane.is_animated) return stage::draw(pane.run.moment(), look, options);
+    const std::uint64_t setup = core::hash64(options.zoom);
+    // Themes live as long as the program, but the language is a view of the host's text.
+    return pane.run.frame(
+        [look = scene::Look(look), language = std::string(look.language),
+         options = std::move(options)](const scene::Moment& moment) mutable {
+            look.language = language;
+            return stage::draw(moment, look, options);
+        },
+        setup);
 }
 
 scene::DrawList Viewer::draw_disk(const Pane& pane, const scene::Look& look) const {

@@ -111,6 +111,7 @@ DrawList scaled(DrawList list, double factor) {
         item.style.size = std::max(std::floor(item.style.size * factor), 1.0);
     }
     for (Entity& entity : list.entities) scale(entity.bounds);
+    for (Sprite& sprite : list.sprites) scale(sprite.rect);
     return list;
 }
 

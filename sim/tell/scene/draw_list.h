@@ -86,6 +86,8 @@ struct TextStyle {
 
 /// Index into `DrawList::entities`; -1: decoration.
 using EntityIndex = std::int32_t;
+/// Index into `DrawList::sprites`; -1: it never moves.
+using SpriteIndex = std::int32_t;
 
 struct Item {
     enum class Kind : std::uint8_t {
@@ -104,6 +106,7 @@ struct Item {
     std::string text;
     TextStyle style;
     EntityIndex entity = -1;
+    SpriteIndex sprite = -1;
     friend bool operator==(const Item&, const Item&) = default;
 };
 
@@ -137,11 +140,29 @@ struct Entity {
     friend bool operator==(const Entity&, const Entity&) = default;
 };
 
+/// What is the same thing in the next picture, wherever it is then. See motion.h.
+struct Sprite {
+    enum class Kind : std::uint8_t {
+        frame,    ///< it slides and stretches, and its contents change immediately
+        token,    ///< it also fades in, out, and from one look to the next
+        message,  ///< a token that travels in the stills too
+    };
+    Kind kind = Kind::token;
+    std::uint64_t id = 0;
+    Rect rect;
+    /// A new sprite starts from one that offers one of its origins. The first ones are preferred.
+    std::vector<std::uint64_t> origins = {};
+    std::vector<std::uint64_t> offers = {};
+    double opacity = 1;  ///< less only between two stills
+    friend bool operator==(const Sprite&, const Sprite&) = default;
+};
+
 struct DrawList {
     Size size;
     Colour ground;
     std::vector<Item> items;
     std::vector<Entity> entities;
+    std::vector<Sprite> sprites = {};
 
     /// The topmost entity at `point`; null: none.
     const Entity* hit(Point point) const;

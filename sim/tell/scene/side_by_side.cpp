@@ -37,7 +37,12 @@ void append(DrawList& whole, DrawList part, Point at) {
         shift(item.rect);
         for (Point& point : item.points) shift(point);
         if (item.entity >= 0) item.entity += static_cast<EntityIndex>(whole.entities.size());
+        if (item.sprite >= 0) item.sprite += static_cast<SpriteIndex>(whole.sprites.size());
         whole.items.push_back(std::move(item));
+    }
+    for (Sprite& sprite : part.sprites) {
+        shift(sprite.rect);
+        whole.sprites.push_back(std::move(sprite));
     }
     for (Entity& entity : part.entities) {
         shift(entity.bounds);

@@ -1,6 +1,7 @@
 #include "sim/tell/scene/sketch.h"
 
 #include "core/base/assert.h"
+#include "core/base/hash.h"
 #include "sim/tell/scene/text_metrics.h"
 
 #include <algorithm>
@@ -21,7 +22,17 @@ Item& Sketch::add(Item::Kind kind) {
     Item& item = list_.items.emplace_back();
     item.kind = kind;
     item.entity = entity_;
+    item.sprite = sprite_;
     return item;
+}
+
+SpriteScope::SpriteScope(Sketch& sketch, Sprite sprite, bool is_part)
+    : sketch_(sketch), outer_(sketch.sprite_) {
+    std::vector<Sprite>& all = sketch.list_.sprites;
+    if (is_part && outer_ >= 0)
+        sprite.id = core::hash_step(all[static_cast<std::size_t>(outer_)].id, sprite.id);
+    sketch.sprite_ = static_cast<SpriteIndex>(all.size());
+    all.push_back(std::move(sprite));
 }
 
 void Sketch::box(Rect rect, double radius, Brush fill, Pen pen) {

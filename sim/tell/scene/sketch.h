@@ -35,10 +35,26 @@ public:
     double text(Rect rect, std::string_view what, const TextStyle& style);
 
 private:
+    friend class SpriteScope;
     Item& add(Item::Kind kind);
 
     DrawList& list_;
     EntityIndex entity_ = -1;
+    SpriteIndex sprite_ = -1;
+};
+
+/// What is drawn while it exists moves as one sprite, except for what has a scope of its own.
+class SpriteScope {
+public:
+    /// If `is_part`, the sprite's ID need only be unique within the sprite around it.
+    SpriteScope(Sketch& sketch, Sprite sprite, bool is_part = false);
+    ~SpriteScope() { sketch_.sprite_ = outer_; }
+    SpriteScope(const SpriteScope&) = delete;
+    SpriteScope& operator=(const SpriteScope&) = delete;
+
+private:
+    Sketch& sketch_;
+    SpriteIndex outer_;
 };
 
 /// Why a thing has a ring: it belongs to the record that is followed, a lesson points at it, or a

@@ -1,5 +1,6 @@
 #include "sim/tell/stage/board.h"
 
+#include "sim/tell/stage/exposure.h"
 #include "sim/tell/stage/routes.h"
 
 #include <cmath>
@@ -70,6 +71,25 @@ void add_positions(Pad& pad, const Board& board) {
                           read.position.value_or(core::Offset{0}).value));
         pad.sketch.end();
         rect = {rect.x + 24, rect.y, rect.width - 24, rect.height};
+    }
+}
+
+/// They are no entities, because a click anywhere on a node must hit that node.
+void draw_exposures(Pad& pad, Tool tool) {
+    for (const Exposure& one : exposures(pad.source, tool)) {
+        const auto node =
+            std::ranges::find(pad.list.entities, "node:" + one.node, &scene::Entity::id);
+        if (node == pad.list.entities.end()) continue;
+        const Rect card = node->bounds;
+        const std::string text = one.text(pad.source);
+        node->description += pad.say(", {}", "，{}", text);
+        const auto moving = pad.frame(card, sprite_id("exposure", one.node));
+        pad.sketch.box(card, std::min(12.0, std::min(card.width, card.height) / 4), {},
+                       {pad.theme.harm, 3});
+        const double width = pad.pill_width(text);
+        if (const auto place =
+                pad.free_place({card.centre().x - width / 2, card.y - 14, width, 22}, 80))
+            pad.pill(*place, text, pad.theme.harm_tint, {pad.theme.harm, 1.5});
     }
 }
 
@@ -160,6 +180,7 @@ void draw_board(Pad& pad, Board& board) {
     if (!pad.source.is_live) add_positions(pad, board);
     const auto first = std::ssize(pad.list.items);
     draw_row_states(pad, board);
+    if (const std::optional<Tool> tool = pad.source.emphasis.tool) draw_exposures(pad, *tool);
     draw_parcels(pad, router, board.area, board.has_cards);
     // Links come last, so that each can be selected next to its messages, but they lie below those.
     const auto links = std::ssize(pad.list.items);

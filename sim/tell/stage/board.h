@@ -8,8 +8,8 @@
 
 namespace brokerscope::sim::stage {
 
-/// A place for one card in a row. All replicas of a partition have the same, so that equal records
-/// are in the same place.
+/// A place for one card in a row. All running replicas of a partition have the same, so that equal
+/// records are in the same place.
 struct Slot {
     core::Offset offset;
     const Harm* ghost = nullptr;  ///< the lost record that was here
@@ -25,6 +25,7 @@ struct Row {
     std::vector<const Harm*> harms = {};
     std::optional<Blockage> blockage = {};
     std::vector<Slot> slots = {};
+    std::size_t places = 0;  ///< for slots
 };
 
 struct Column {
@@ -112,6 +113,10 @@ void draw_board(Pad& pad, Board& board);
 
 /// Chooses the size of the cards, and the records that are in view.
 void fill_slots(const Pad& pad, Board& board);
+/// The log of a broker that is down stands still while the others scroll, so it has its own slots.
+/// Nothing: those of the row apply.
+std::optional<std::vector<Slot>> stopped_slots(const Source& source, const Row& row,
+                                               const ReplicaView& replica);
 void draw_row_labels(Pad& pad, const Board& board);
 void draw_brokers(Pad& pad, const Board& board);
 /// On top of the brokers.

@@ -37,7 +37,8 @@ private:
             const auto rect = text.empty() ? std::nullopt
                                            : line_.claim(column_.rect.right(),
                                                          pad_.pill_width(text), column_.rect.width);
-            if (!rect) continue;
+            if (!rect || !pad_.free_place(*rect, 0)) continue;
+            const auto moving = pad_.token_part(*rect, sprite_id(text));
             pad_.pill(*rect, text, is_dark ? pad_.theme.ink : pad_.theme.panel,
                       {pad_.theme.ink, 1});
             return rect;
@@ -109,8 +110,8 @@ void draw_header(Pad& pad, const Board& board, const Column& column, bool has_re
                        Icon::broker, is_wide);
     else if (const std::string number = short_name(column.node);
              !is_stacked && text_width(number, pad.bold(11)) <= rect.width)
-        pad.write({rect.x, rect.y, rect.width, Board::header}, {number},
-                  pad.bold(15, Align::centre));
+        pad.write_name({rect.x, rect.y, rect.width, Board::header}, {number},
+                       pad.bold(15, Align::centre));
     BrokerTags(pad, board, column).draw(!is_wide);
 }
 
@@ -137,6 +138,7 @@ void draw_without_replicas(Pad& pad, const Board& board, const Column& column) {
 void draw_column(Pad& pad, const Board& board, const Column& column) {
     const Rect& rect = column.rect;
     const bool is_topic = board.form == Board::Form::topic;
+    const auto moving = pad.frame(rect, sprite_id("node", column.node));
     if (is_topic)
         pad.sketch.box(rect, 12, {pad.theme.panel}, {pad.theme.hairline, 1.5});
     else

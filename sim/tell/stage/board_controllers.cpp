@@ -23,23 +23,24 @@ void draw_chip(Pad& pad, Rect rect, const std::string& name) {
         epoch = pad.say(", epoch {}", "，epoch {}", node->quorum_epoch.value);
     }
     if (!state.empty()) state = pad.say(": {}", "：{}", state);
+    const auto moving = pad.frame(rect, sprite_id("node", name));
     pad.node_card(rect, name);
     if (is_active) {
-        scene::draw_crown(pad.sketch, {rect.x + 7, rect.centre().y - 5.5, 14, 11}, pad.theme.ink);
+        pad.crown({rect.x + 7, rect.centre().y - 5.5, 14, 11}, pad.theme.ink, "quorum");
         rect = {rect.x + 18, rect.y, rect.width - 18, rect.height};
     }
     const TextStyle style = is_active ? pad.bold(14, Align::centre) : pad.quiet(14, Align::centre);
 
     const std::string digit = short_name(name);
     if (!is_voter && text_width(name + state, pad.quiet(11)) <= rect.width - 4) {
-        pad.write(rect.inset(2), {name + state}, style);
+        pad.write_name(rect.inset(2), {name + state}, style);
         return;
     }
-    pad.sketch.text(rect,
-                    first_that_fits({name + state + epoch, name + state, digit + state + epoch,
+    pad.write_name(rect,
+                   {first_that_fits({name + state + epoch, name + state, digit + state + epoch,
                                      digit + state, digit},
-                                    style, rect.width - 4),
-                    style);
+                                    style, rect.width - 4)},
+                   style);
 }
 
 /// The current state last, after as many earlier ones as fit.

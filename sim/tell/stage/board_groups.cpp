@@ -91,14 +91,7 @@ private:
         const Rect top = cell_of(first);
         const Rect rect{rect_.x + 7, top.y, rect_.width - 14,
                         cell_of(end - 1).bottom() - top.y - (board_.has_cards ? 3 : 0)};
-        if (owner.empty()) {
-            pad_.sketch.box(rect, 9, {}, {pad_.theme.edge, 1.2, scene::Dash::dashed});
-        } else {
-            const bool is_first = board_.nodes.try_emplace(owner, rect).second;
-            pad_.node_card(rect, owner, is_first ? "" : fmt::format("#{}", first));
-            if (!board_.has_cards) pad_.sketch.box(rect, 0, {pad_.member_style(owner).fill});
-        }
-        const double indent = draw_name(owner, rect, top);
+        const double indent = draw_owner(owner, rect, first);
         for (std::size_t i = first; i < end; ++i) {
             const trace::Partition partition = board_.rows[i].partition;
             Rect cell = cell_of(i);
@@ -112,6 +105,20 @@ private:
             else
                 draw_lag_bar(partition, cell, owner.empty() ? pad_.theme.ink : pad_.theme.on_light);
         }
+    }
+
+    /// A member's card moves to the rows that it gets. Returns the width that its name takes.
+    double draw_owner(const std::string& owner, Rect rect, std::size_t first) {
+        const bool is_first = !owner.empty() && board_.nodes.try_emplace(owner, rect).second;
+        const auto moving = pad_.frame(
+            rect, is_first ? sprite_id("node", owner) : sprite_id(reader_.name, owner, first));
+        if (owner.empty()) {
+            pad_.sketch.box(rect, 9, {}, {pad_.theme.edge, 1.2, scene::Dash::dashed});
+        } else {
+            pad_.node_card(rect, owner, is_first ? "" : fmt::format("#{}", first));
+            if (!board_.has_cards) pad_.sketch.box(rect, 0, {pad_.member_style(owner).fill});
+        }
+        return draw_name(owner, rect, cell_of(first));
     }
 
     /// Returns the width that it takes from the cards.
@@ -129,7 +136,7 @@ private:
         TextStyle style = pad_.bold(14);
         if (!board_.has_cards) style.colour = pad_.theme.on_light;
         if (rect.height >= 15 && !owner.empty())
-            pad_.write({top.x - 3, rect.y, width, rect.height}, {owner, brief(owner)}, style);
+            pad_.write_name({top.x - 3, rect.y, width, rect.height}, {owner, brief(owner)}, style);
         return width;
     }
 
@@ -151,6 +158,7 @@ private:
     }
 
     void draw_records(trace::Partition partition, Rect cell) {
+        const auto moving = pad_.frame(cell, sprite_id(reader_.name, source_.text(partition)));
         Shelf shelf = handled_shelf(pad_, reader_, {&partition, 1});
         const std::vector<Card> cards = cards_in_view(
             pad_, shelf,
@@ -162,9 +170,7 @@ private:
             pad_.card(rect, card);
             for (std::size_t earlier = 0; earlier < i; ++earlier)
                 if (cards[earlier].record == card.record && card.sign)
-                    scene::draw_tie(pad_.sketch, {rect.centre().x, rect.y},
-                                    {board_.card_at(cell, earlier).centre().x, rect.y}, 6,
-                                    pad_.theme);
+                    pad_.tie(rect, board_.card_at(cell, earlier), card.serial);
         }
         if (!board_.has_offsets(cell) || draw_handover(partition, cell)) return;
         if (source_.is_live) shelf.title = cards.empty() ? "" : pad_.say("processed", "已处理");
@@ -207,6 +213,7 @@ private:
             (rect_.width - 11) / static_cast<double>(std::max<std::size_t>(idle.size(), 1));
         for (double x = rect_.x + 7; const std::string& member : idle) {
             const Rect rect{x, rect_.bottom() - 3, std::max(width - 3, 2.0), 26};
+            const auto moving = pad_.frame(rect, sprite_id("node", member));
             pad_.node_card(rect, member);
             board_.nodes[member] = rect;
             std::string condition = source_.condition(member);
@@ -216,11 +223,11 @@ private:
                 condition = pad_.say("not joined", "未加入");
             if (condition.empty()) condition = pad_.say("idle", "空闲");
             const TextStyle style = pad_.quiet(14, Align::centre);
-            pad_.sketch.text(
+            pad_.write_name(
                 rect,
-                first_that_fits({fmt::format("{}: {}", member, condition),
-                                 fmt::format("{}: {}", brief(member), condition), brief(member)},
-                                style, rect.width),
+                {first_that_fits({fmt::format("{}: {}", member, condition),
+                                  fmt::format("{}: {}", brief(member), condition), brief(member)},
+                                 style, rect.width)},
                 style);
             x += width;
         }

@@ -50,10 +50,11 @@ Rect label_of(const Pad& pad, const Board& board, const Row& row) {
 void draw_name(Pad& pad, const Board& board, const Row& row) {
     Rect rect = label_of(pad, board, row);
     const std::string name = pad.source.text(row.partition);
+    const auto moving = pad.frame(rect, sprite_id("row", name));
     begin_row(pad, board, row, rect, "");
     if (rect.width < 40) {
-        pad.write({rect.x - 11, rect.y, rect.width + 8, rect.height},
-                  {fmt::format("P{}", row.partition.index)}, pad.bold(14, Align::centre));
+        pad.write_name({rect.x - 11, rect.y, rect.width + 8, rect.height},
+                       {fmt::format("P{}", row.partition.index)}, pad.bold(14, Align::centre));
     } else {
         rect.width -= 11;
         TextStyle style =
@@ -69,7 +70,7 @@ void draw_name(Pad& pad, const Board& board, const Row& row) {
         const std::string cut = scene::fit(pad.source.text(row.partition.topic), pad.bold(12),
                                            rect.width - text_width(number, pad.bold(12))) +
                                 number;
-        pad.write(rect, {text_width(name, pad.bold(12)) <= rect.width ? name : cut}, style);
+        pad.write_name(rect, {text_width(name, pad.bold(12)) <= rect.width ? name : cut}, style);
     }
     pad.sketch.end();
 }
@@ -125,6 +126,7 @@ void draw_blockage(Pad& pad, const Board& board, const Row& row, const Blockage&
     } else if (!board.has_offsets(row.area) || y < row.area.y - 2) {
         return;
     }
+    const auto moving = pad.frame(row.area, sprite_id("blockage", pad.source.text(row.partition)));
     pad.centered_badge({room.centre().x, y}, room.width,
                        {text.sentence(), text.reason, text.effect});
 }

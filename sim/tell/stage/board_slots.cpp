@@ -1,5 +1,6 @@
 // Which records of a log are in view, and how large their cards are. See board.h.
 
+#include "sim/tell/scene/moment.h"
 #include "sim/tell/stage/board.h"
 
 #include <cmath>
@@ -10,6 +11,13 @@ namespace {
 
 /// What comes first stays in view longest.
 enum class Claim : std::uint8_t { named, replica_end, harmed, recent };
+
+bool holds(const Source& source, const ReplicaView& replica, const Harm& lost) {
+    const LogBatch* batch =
+        lost.kind == Harm::Kind::lost ? batch_at(replica, lost.offset) : nullptr;
+    return batch != nullptr &&
+           source.record_in(replica.partition, *batch, lost.offset) == lost.record;
+}
 
 class SlotChooser {
 public:
@@ -87,20 +95,13 @@ private:
             const bool is_named = source_.emphasis.records.contains(harm->record);
             ++number;
             // The log can still hold a record that no consumer can read. That is marked in place.
-            if ((left-- > count_ && !is_named) || holds(*row_.main, *harm)) continue;
+            if ((left-- > count_ && !is_named) || holds(source_, *row_.main, *harm)) continue;
             candidates_[{std::min(anchor, end_), number - 1}] = {
                 {harm->offset, harm},
                 is_named                                    ? Claim::named
                 : !source_.is_live && left < count_ * 2 / 3 ? Claim::harmed
                                                             : Claim::recent};
         }
-    }
-
-    bool holds(const ReplicaView& replica, const Harm& lost) const {
-        const LogBatch* batch =
-            lost.kind == Harm::Kind::lost ? batch_at(replica, lost.offset) : nullptr;
-        return batch != nullptr &&
-               source_.record_in(row_.partition, *batch, lost.offset) == lost.record;
     }
 
     void add_named() {
@@ -127,7 +128,7 @@ private:
             for (core::Offset at = last;
                  (at == last || at >= end_) && std::cmp_less(last - at, count_); at = at - 1)
                 if (replica == row_.main || std::ranges::none_of(row_.harms, [&](const Harm* harm) {
-                        return harm->offset == at && holds(*replica, *harm);
+                        return harm->offset == at && holds(source_, *replica, *harm);
                     }))
                     add(at, at == last ? Claim::replica_end : Claim::recent);
         }
@@ -203,7 +204,25 @@ void fill_slots(const Pad& pad, Board& board) {
     board.card = card_size(pad, board, cell);
     board.card_gap = pad.shows(Layer::batches) ? 10 : board.card.height < 36 ? 3 : 5;
     const auto count = static_cast<std::size_t>(std::max((cell.width + 5) / board.pitch(), 1.0));
-    for (Row& row : board.rows) row.slots = SlotChooser(pad.source, row, count).slots();
+    for (Row& row : board.rows) {
+        row.places = count;
+        row.slots = SlotChooser(pad.source, row, count).slots();
+    }
+}
+
+std::optional<std::vector<Slot>> stopped_slots(const Source& source, const Row& row,
+                                               const ReplicaView& replica) {
+    if (&replica == row.main || !scene::is_down(source.view.node(replica.node)) ||
+        row.slots.empty() ||
+        (row.slots.front().offset.value <= 0 &&
+         std::ranges::none_of(row.slots, &Slot::is_after_gap)))
+        return std::nullopt;
+    const Row own{.partition = row.partition, .replicas = {&replica}, .main = &replica};
+    std::vector<Slot> slots = SlotChooser(source, own, row.places).slots();
+    for (Slot& slot : slots)
+        for (const Harm* harm : row.harms)
+            if (harm->offset == slot.offset && holds(source, replica, *harm)) slot.ghost = harm;
+    return slots;
 }
 
 }  // namespace brokerscope::sim::stage

@@ -162,6 +162,11 @@ void draw_shelf_cards(Pad& pad, const Shelf& shelf, const ShelfPlan& plan, Point
 double draw_shelf(Pad& pad, const Shelf& shelf, Rect area) {
     const ShelfPlan plan(pad, shelf, area.width);
     area.height = plan.height;
+    // A box has one queue, whose title changes when it is full.
+    const auto moving =
+        pad.frame_part(area, sprite_id(!shelf.entity.empty() ? shelf.entity
+                                       : shelf.is_queue      ? "queue"
+                                                             : without_numbers(shelf.title)));
     if (!shelf.entity.empty() && !pad.source.emphasis.is_aiming)
         pad.begin(shelf.entity.starts_with("effect:") ? EntityKind::effect : EntityKind::mark,
                   shelf.entity, area, shelf.title, shelf.title);
@@ -188,6 +193,7 @@ double draw_shelf(Pad& pad, const Shelf& shelf, Rect area) {
 
 void draw_box(Pad& pad, const Box& box) {
     const Rect& rect = box.rect;
+    const auto moving = pad.frame(rect, sprite_id("node", box.node));
     Rect rest{rect.x + 10, rect.y + 5, rect.width - 20, 0};
     if (box.node.empty()) {
         pad.sketch.box(rect, 3, {pad.theme.panel}, {pad.theme.edge, 1.2});
@@ -278,6 +284,7 @@ void draw_group_frame(Pad& pad, const Cast::Reader& group, Rect frame, double he
         pad.shows(Layer::causes) ? BlockageFinder(pad.source).of(group) : std::nullopt;
     const BlockageText blocked = blockage ? text_of(*blockage, pad.source) : BlockageText{};
     const Rect title{frame.x, frame.y, frame.width, header};
+    const auto moving = pad.frame(frame, sprite_id("group", group.name));
     pad.sketch.begin(
         EntityKind::group, group.entity, pad.source.is_live ? frame : title, group.title,
         blockage           ? blocked.sentence()
@@ -290,9 +297,9 @@ void draw_group_frame(Pad& pad, const Cast::Reader& group, Rect frame, double he
                    {is_marked ? pad.theme.ink : pad.theme.edge, is_marked ? 2 : 1.2});
     const bool is_low = header <= frame_header;
     if (!is_low || !blockage)
-        pad.write(title.inset(2),
-                  {is_rebalancing ? pad.say("Rebalancing", "再均衡中") : group.title},
-                  pad.bold(is_low ? 14 : 16, Align::centre));
+        pad.write_name(title.inset(2),
+                       {is_rebalancing ? pad.say("Rebalancing", "再均衡中") : group.title},
+                       pad.bold(is_low ? 14 : 16, Align::centre));
     pad.centered_badge({frame.centre().x, is_low ? title.centre().y : frame.y - 1}, frame.width,
                        {blocked.sentence(), blocked.effect});
     pad.sketch.end();

@@ -113,7 +113,8 @@ private:
                   .entity = fmt::format("record:{}@{}#{}", source_.text(one.partition), node,
                                         one.offset.value),
                   .place = reader_.name,
-                  .state = pad_.say("from partition {}", "来自分区 {}", one.partition.index)};
+                  .state = pad_.say("from partition {}", "来自分区 {}", one.partition.index),
+                  .serial = static_cast<std::int64_t>(entry.event.value)};
         if (const auto harm = harmed_.find({entry.event, one.offset}); harm != harmed_.end()) {
             card.sign = sign_of(*harm->second);
             card.state =

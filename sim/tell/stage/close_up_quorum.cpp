@@ -109,6 +109,7 @@ private:
         const NodeView* node = source_.node(name);
         const std::string wrong = source_.condition(name);
         const double middle = rect.centre().y;
+        const auto moving = pad_.frame(rect, sprite_id("node", name));
         pad_.node_card(rect, name);
         pad_.node_title({name_x_, middle - 24, epoch_x_ - name_x_, 20}, name, Icon::none, false);
         const bool leads = node != nullptr && node == source_.view.active_controller();
@@ -143,8 +144,8 @@ private:
         if (node.state != ProcessState::up) return;
         const NodeView* active = source_.view.active_controller();
         if (active == &node)
-            return scene::draw_crown(pad_.sketch, {center.x - 13, center.y - 10, 26, 20},
-                                     pad_.accented().colour);
+            return pad_.crown({center.x - 13, center.y - 10, 26, 20}, pad_.accented().colour,
+                              "quorum");
         const auto* last = source_.history.quorum_leaders.latest({}, source_.now());
         const NodeView* former = last != nullptr ? source_.view.node(last->value.first) : nullptr;
         if (former == nullptr || former->state == ProcessState::up) return;

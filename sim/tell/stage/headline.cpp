@@ -188,8 +188,8 @@ void draw_document_headline(Pad& pad, Rect line, const Options& options, const S
     if (pad.shows(Layer::score)) {
         begin_counts(pad, place, harm);
         pad.sketch.end();
-        const double start =
-            draw_scoreboard(pad, place, scores, shown_others(harm, pad.language), true);
+        const double start = draw_scoreboard(pad, place, scores, shown_others(harm, pad.language),
+                                             true, topics.size() > 1 && !options.zoom.empty());
         if (!is_stacked) end = start - 12;
     }
     if (!options.has_controls) return;

@@ -35,6 +35,7 @@ void Marks::pill(Rect rect, std::string_view text, Colour fill, scene::Pen edge)
     style.colour = scene::ink_on(fill, theme);
     sketch.box(rect, rect.height / 2, {fill}, edge);
     sketch.text(rect, text, style);
+    uncovered.push_back(rect);
 }
 
 double Marks::badge(double right, double middle, const std::string& text) {
@@ -45,8 +46,73 @@ double Marks::badge(double right, double middle, const std::string& text) {
 }
 
 void Marks::centered_badge(Point center, double width, std::initializer_list<std::string> texts) {
-    const std::string text = first_that_fits(texts, bold(14), width - 16);
-    badge(center.x + pill_width(text) / 2, center.y, text);
+    for (const std::string& text : texts) {
+        const double own = pill_width(text);
+        if (text.empty() || own > width) continue;
+        const Rect wanted{center.x - own / 2, center.y - 11, own, 22};
+        if (const auto place = free_place(wanted, std::max((width - own) / 2, 24.0))) {
+            const auto moving = token_part(*place, sprite_id("badge"));
+            return pill(*place, text, theme.ink);
+        }
+    }
+}
+
+std::optional<Rect> Marks::free_place(Rect wanted, double reach) const {
+    constexpr double gap = 1.5;
+    std::vector<Rect> near;
+    std::ranges::copy_if(uncovered, std::back_inserter(near),
+                         [all = wanted.inset(-reach)](Rect one) { return one.intersects(all); });
+    const auto is_free = [&](Rect place) {
+        return std::ranges::none_of(near, [&](Rect one) { return one.intersects(place); });
+    };
+    if (is_free(wanted)) return wanted;
+    // The nearest free place touches an obstacle on each axis along which it has moved.
+    std::vector<double> lefts{wanted.x};
+    std::vector<double> tops{wanted.y};
+    for (const Rect& one : near) {
+        lefts.insert(lefts.end(), {one.x - gap - wanted.width, one.right() + gap});
+        tops.insert(tops.end(), {one.y - gap - wanted.height, one.bottom() + gap});
+    }
+    const Rect picture{0, 0, list.size.width, list.size.height > 0 ? list.size.height : 1e9};
+    std::optional<Rect> best;
+    double least = reach * reach;
+    for (const double top : tops)
+        for (const double left : lefts) {
+            const Rect place{left, top, wanted.width, wanted.height};
+            const double square =
+                ((left - wanted.x) * (left - wanted.x)) + ((top - wanted.y) * (top - wanted.y));
+            if (square >= least || !picture.contains(place) || !is_free(place)) continue;
+            best = place;
+            least = square;
+        }
+    return best;
+}
+
+scene::SpriteScope Marks::frame(Rect rect, std::uint64_t id) {
+    return {sketch, {scene::Sprite::Kind::frame, id, rect}};
+}
+
+scene::SpriteScope Marks::frame_part(Rect rect, std::uint64_t id) {
+    return {sketch, {scene::Sprite::Kind::frame, id, rect}, true};
+}
+
+scene::SpriteScope Marks::token_part(Rect rect, std::uint64_t id) {
+    return {sketch, {scene::Sprite::Kind::token, id, rect}, true};
+}
+
+void Marks::crown(Rect rect, Colour color, std::string_view of) {
+    const scene::SpriteScope moving(sketch, {.id = sprite_id("crown", of), .rect = rect});
+    scene::draw_crown(sketch, rect, color);
+}
+
+double Marks::write_name(Rect rect, std::initializer_list<std::string> texts,
+                         const TextStyle& style) {
+    const double width = write(rect, texts, style);
+    const double spare = rect.width - width;
+    if (style.align != Align::left) rect.x += style.align == Align::centre ? spare / 2 : spare;
+    if (width > 0)
+        uncovered.push_back({rect.x, rect.centre().y - style.size / 2, width, style.size});
+    return width;
 }
 
 double Marks::write(Rect rect, std::initializer_list<std::string> texts, TextStyle style) {
@@ -71,6 +137,11 @@ std::string first_that_fits(std::initializer_list<std::string> texts, const Text
     for (const std::string& text : texts)
         if (text_width(text, style) <= width) return text;
     return {};
+}
+
+std::string without_numbers(std::string text) {
+    std::erase_if(text, [](char sign) { return sign >= '0' && sign <= '9'; });
+    return text;
 }
 
 HarmSign sign_of(const Harm& harm) {

@@ -1,6 +1,7 @@
 #pragma once
 // The text styles, labels and buttons that the stage shares with the controls around it.
 
+#include "core/base/hash.h"
 #include "sim/judge/view/harm.h"
 #include "sim/scenario/speech.h"
 #include "sim/tell/scene/cards.h"
@@ -23,6 +24,23 @@ using scene::Rect;
 using scene::Size;
 using scene::text_width;
 using scene::TextStyle;
+
+/// The ID of a sprite, or one of its origins, from texts and integers.
+template <class... Parts>
+std::uint64_t sprite_id(const Parts&... parts) {
+    std::uint64_t id = 0;
+    const auto add = [&id]<class Part>(const Part& part) {
+        if constexpr (std::is_integral_v<Part>)
+            id = core::hash_step(id, static_cast<std::uint64_t>(part));
+        else
+            id = core::hash64(std::string_view(part), id);
+    };
+    (add(parts), ...);
+    return id;
+}
+
+/// What stays the same in a label whose counts or offsets change.
+std::string without_numbers(std::string text);
 
 struct Button {
     enum class Look : std::uint8_t { plain, flat, chosen, dark };
@@ -54,11 +72,22 @@ struct Marks {
     void pill(Rect rect, std::string_view text, Colour fill, scene::Pen edge = {});
     /// A dark pill that ends at `right`. Returns its width.
     double badge(double right, double middle, const std::string& text);
-    /// The first of `texts` that fits into `width`.
+    /// The first of `texts` that fits into `width`, as near to `center` as there is a free place.
     void centered_badge(Point center, double width, std::initializer_list<std::string> texts);
     /// The first of `texts` that fits, or else the last one in smaller letters. Returns its width.
     double write(Rect rect, std::initializer_list<std::string> texts, TextStyle style);
+    /// The same for the name of a node or a partition, which nothing may cover.
+    double write_name(Rect rect, std::initializer_list<std::string> texts, const TextStyle& style);
+    /// The nearest place within `reach` that covers no name, pill or message.
+    std::optional<Rect> free_place(Rect wanted, double reach) const;
     void arrow(Point from, Point to, scene::Pen pen);
+
+    /// What is drawn while these exist moves together. A part's ID is unique within its frame.
+    [[nodiscard]] scene::SpriteScope frame(Rect rect, std::uint64_t id);
+    [[nodiscard]] scene::SpriteScope frame_part(Rect rect, std::uint64_t id);
+    [[nodiscard]] scene::SpriteScope token_part(Rect rect, std::uint64_t id);
+    /// `of` is what its bearer leads. The crown moves when another bears it.
+    void crown(Rect rect, Colour color, std::string_view of);
 
     double width_of(const Button& button) const;
     /// A control that would be refused is drawn faint. It still takes a press, and says why.
@@ -76,6 +105,7 @@ struct Marks {
     const scene::Theme& theme;
     std::string_view language;
     std::function<bool(std::string_view id)> is_refused;  ///< of a button; may be empty
+    std::vector<Rect> uncovered;                          ///< names, pills and messages
 };
 
 /// Empty if none does.

@@ -102,17 +102,29 @@ double Pad::node_title(Rect line, const std::string& node, Icon icon, bool with_
         line = {line.x + 23, line.y, line.width - 23, line.height};
     }
     const bool is_whole = text_width(name, bold(12)) <= line.width;
-    return line.x + write(line, {is_whole ? name : short_name(name)},
-                          bold(has_icon && line.height >= 18 ? 16 : 14));
+    return line.x + write_name(line, {is_whole ? name : short_name(name)},
+                               bold(has_icon && line.height >= 18 ? 16 : 14));
+}
+
+std::uint64_t Pad::record_at(std::string_view node, std::optional<RecordId> record) const {
+    return record ? sprite_id(node, source.view.names().text(record->client), record->number.value)
+                  : sprite_id(node);
 }
 
 void Pad::card(Rect rect, const Card& card) {
+    const std::uint64_t here = record_at(card.node, card.record);
+    const scene::SpriteScope moving(sketch,
+                                    {.id = sprite_id(here, card.serial),
+                                     .rect = rect,
+                                     .origins = {here, record_at(card.node, std::nullopt)},
+                                     .offers = {here}},
+                                    true);
     const std::string usual =
         !card.entity.empty() ? card.entity
                              : fmt::format("mark:record:{}/{}@{}", source.text(card.record.client),
                                            card.record.number.value, card.node);
     const std::string id = source.card_entity(card.record, usual, card.place);
-    if (source.emphasis.ringed.contains(id) ||
+    if (card.is_ringed || source.emphasis.ringed.contains(id) ||
         (card.sign && source.emphasis.marked.contains(card.record)) ||
         (id.starts_with("record:") && source.is_ringed(card.record, card.sign.has_value())))
         scene::draw_attention(sketch, rect, theme);
@@ -125,6 +137,12 @@ void Pad::card(Rect rect, const Card& card) {
               source.record_name(card.record, card.node), std::move(state));
     card_face(rect, card);
     sketch.end();
+}
+
+void Pad::tie(Rect duplicate, Rect original, std::int64_t serial) {
+    const auto moving = token_part(duplicate, sprite_id("tie", serial));
+    scene::draw_tie(sketch, {duplicate.centre().x, duplicate.y}, {original.centre().x, duplicate.y},
+                    6, theme);
 }
 
 void Pad::card_face(Rect rect, const Card& card) {

@@ -15,6 +15,8 @@ struct Card {
     std::string state = {};  ///< for a screen reader and the tooltip
     std::optional<HarmSign> sign = {};
     std::string detail = {};  ///< a second line; empty: its key, if that layer is on
+    std::int64_t serial = 0;  ///< tells it from other cards of its record in the same row
+    bool is_ringed = false;
 };
 
 class Pad : public Marks {
@@ -33,7 +35,12 @@ public:
     /// Its icon, its name and, if `with_condition`, a badge. Returns where the name ends.
     double node_title(Rect line, const std::string& node, Icon icon, bool with_condition);
 
+    /// As a sprite's origin or offer. A message with more records than it names brings any.
+    std::uint64_t record_at(std::string_view node, std::optional<RecordId> record) const;
+
     void card(Rect rect, const Card& card);
+    /// From the card of a duplicate, which has this serial, to that of its original.
+    void tie(Rect duplicate, Rect original, std::int64_t serial);
     /// Without an entity.
     void card_face(Rect rect, const Card& card);
     double card_width(RecordId record) const {

@@ -8,6 +8,8 @@ namespace {
 
 /// More would hide the board.
 constexpr std::size_t parcels_max = 24;
+/// Farther from its way, a message would seem to be on another.
+constexpr double aside_max = 48;
 
 /// A message with records of several partitions is several parcels.
 struct Parcel {
@@ -63,11 +65,6 @@ public:
         for (const bool dots : {true, false})
             for (const Parcel& parcel : parcels_)
                 if (parcel.is_dot == dots) draw(parcel);
-        for (const Drawn& one : drawn_) {
-            pad_.sketch.belong(one.entity);
-            draw_tag(*one.parcel, one.rect);
-        }
-        pad_.sketch.end();
     }
 
 private:
@@ -193,25 +190,53 @@ private:
                 at.y - size.height / 2, size.width, size.height};
     }
 
+    /// A record leaves from its card on the sender, and becomes its card on the receiver.
+    scene::Sprite sprite_of(const Parcel& parcel, Rect rect) const {
+        const trace::Message& head = parcel.message();
+        const Cargo* cargo = parcel.cargo;
+        scene::Sprite sprite{
+            scene::Sprite::Kind::message,
+            sprite_id("message", head.message.value,
+                      cargo != nullptr ? source_.text(cargo->partition) : std::string()),
+            rect};
+        if (!parcel.has_records()) return sprite;
+        sprite.origins = {pad_.record_at(source_.text(head.from), cargo->records.front())};
+        if (parcel.is_stopped()) return sprite;
+        const std::string to = source_.text(head.to);
+        for (const RecordId record : cargo->records)
+            sprite.offers.push_back(pad_.record_at(to, record));
+        if (cargo->count > std::ssize(cargo->records))
+            sprite.offers.push_back(pad_.record_at(to, std::nullopt));
+        return sprite;
+    }
+
+    void draw_dot(const Parcel& parcel, Point at) {
+        const Rect rect = Rect{at.x, at.y, 0, 0}.inset(-6);
+        const scene::SpriteScope moving(pad_.sketch, sprite_of(parcel, rect));
+        begin(parcel, rect);
+        const bool is_filled = parcel.is_request() || parcel.cargo != nullptr;
+        pad_.sketch.circle(at, 3.5, {is_filled ? color_of(parcel) : pad_.theme.ground},
+                           {color_of(parcel), 1.2});
+        pad_.sketch.end();
+    }
+
+    /// It steps aside for names, badges and other messages. Where it cannot, it is a dot.
     void draw(const Parcel& parcel) {
         const Point at = scene::walk(parcel.path, parcel.distance).at;
+        if (parcel.is_dot) return draw_dot(parcel, at);
         const scene::Theme& theme = pad_.theme;
-        if (parcel.is_dot) {
-            begin(parcel, Rect{at.x, at.y, 0, 0}.inset(-6));
-            pad_.sketch.circle(
-                at, 3.5,
-                {parcel.is_request() || parcel.cargo != nullptr ? color_of(parcel) : theme.ground},
-                {color_of(parcel), 1.2});
-            return pad_.sketch.end();
-        }
         std::string words = words_of(parcel);
         // A wide card would hide the next one.
         if (parcel.has_records() && (words.size() > 4 || pad_.shows(Layer::batches)))
             words = fmt::format("×{}", parcel.cargo->count);
-        const Rect rect =
+        const std::optional<Rect> place = pad_.free_place(
             around(at, parcel.has_records()
                            ? Size{std::max(28.0, text_width(words, pad_.bold(14)) + 6), 32}
-                           : Size{pad_.pill_width(words), 24});
+                           : Size{pad_.pill_width(words), 24}),
+            aside_max);
+        if (!place) return draw_dot(parcel, at);
+        const Rect rect = *place;
+        const scene::SpriteScope moving(pad_.sketch, sprite_of(parcel, rect));
         begin(parcel, rect);
         if (parcel.has_records()) {
             if (pad_.shows(Layer::batches)) pad_.sketch.box(rect.inset(-4), 4, {theme.out_of_sync});
@@ -219,13 +244,14 @@ private:
                 parcel.is_stopped() ? scene::idle_card(theme) : scene::leader_card(theme);
             if (!parcel.is_stopped()) style.edge = {theme.panel, 1};
             scene::draw_card(pad_.sketch, rect, words, style);
+            pad_.uncovered.push_back(rect);
         } else {
             const bool is_ack = parcel.cargo != nullptr &&
                                 parcel.cargo->error == core::ErrorCode::none &&
                                 !parcel.is_stopped();
             pad_.pill(rect, words, theme.panel, {is_ack ? theme.good : color_of(parcel), 1.6});
         }
-        drawn_.push_back({&parcel, rect, pad_.sketch.entity()});
+        draw_tag(parcel, rect);
         pad_.sketch.end();
     }
 
@@ -236,14 +262,16 @@ private:
         if (parcel.view->held_by >= 0) tag = pad_.say("held", "被扣留");
         if (parcel.is_blocked) tag = pad_.say("blocked", "受阻");
         if (parcel.is_dropped) tag = pad_.say("dropped", "被丢弃");
-        if (tag.empty() || !tagged_.emplace(parcel.message().from, parcel.message().to).second)
-            return;
-        const Size size{pad_.pill_width(tag) - 4, 19};
-        const Rect below = around({rect.centre().x, rect.bottom() + 10}, size);
-        const bool is_taken = std::ranges::any_of(
-            drawn_, [&](const Drawn& other) { return other.rect.intersects(below.inset(2)); });
-        pad_.pill(is_taken ? around({rect.centre().x, rect.y - 10}, size) : below, tag,
-                  pad_.theme.ink);
+        const std::pair way(parcel.message().from, parcel.message().to);
+        if (tag.empty() || tagged_.contains(way)) return;
+        const auto place = pad_.free_place(
+            around({rect.centre().x, rect.bottom() + 10}, {pad_.pill_width(tag) - 4, 19}),
+            aside_max + 12);
+        if (!place) return;
+        tagged_.insert(way);
+        const scene::SpriteScope moving(
+            pad_.sketch, {scene::Sprite::Kind::message, sprite_id("tag"), *place}, true);
+        pad_.pill(*place, tag, pad_.theme.ink);
     }
 
     Pad& pad_;
@@ -252,12 +280,6 @@ private:
     Rect area_;
     bool has_cards_;
     std::vector<Parcel> parcels_;
-    struct Drawn {
-        const Parcel* parcel;
-        Rect rect;
-        scene::EntityIndex entity;
-    };
-    std::vector<Drawn> drawn_;
     std::size_t dots_ = 0;
     std::size_t others_ = 0;
     std::map<trace::MessageId, scene::EntityIndex> entities_;

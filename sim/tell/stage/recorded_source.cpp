@@ -29,6 +29,7 @@ RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& l
     disks = &disks_;
     places = look.places;
     emphasis.is_aiming = options.tool.value_or(Tool::other) != Tool::other;
+    emphasis.tool = options.tool;
     layers = layers_for(scenario).with(options.shown, options.hidden);
     for (const Harm& harm : moment.harms)
         if (harm.is_on_a_card() && harm.holds_at(now())) harms.push_back(&harm);

@@ -1,6 +1,7 @@
 #include "sim/tell/stage/replica_cell.h"
 
 #include "sim/tell/scene/record_label.h"
+#include "sim/tell/stage/exposure.h"
 
 namespace brokerscope::sim::stage {
 
@@ -13,6 +14,8 @@ ReplicaCell::ReplicaCell(Pad& pad, const Board& board, const Column& column, con
       row_(row),
       replica_(replica),
       node_(*source_.view.node(replica.node)),
+      own_slots_(stopped_slots(source_, row, replica)),
+      slots_(own_slots_ ? *own_slots_ : row.slots),
       name_(source_.text(replica.node)),
       id_(source_.text(row.partition) + "@" + name_),
       cell_(board.cell(column, row)),
@@ -21,6 +24,7 @@ ReplicaCell::ReplicaCell(Pad& pad, const Board& board, const Column& column, con
       marks_(board.mark_lines(cell_)) {}
 
 void ReplicaCell::draw() {
+    const auto moving = pad_.frame_part(cell_, sprite_id(source_.text(row_.partition)));
     if (!board_.has_cards) return draw_bar();
     if (const Rect first = card_at(0); !source_.is_live) {
         pad_.begin(
@@ -34,7 +38,7 @@ void ReplicaCell::draw() {
     if (pad_.shows(Layer::transactions)) draw_transactions();
     if (pad_.shows(Layer::batches)) draw_batches();
     if (pad_.shows(Layer::disks)) draw_synced();
-    for (std::size_t i = 0; i < row_.slots.size(); ++i) draw_slot(i);
+    for (std::size_t i = 0; i < slots_.size(); ++i) draw_slot(i);
     draw_lag();
     for (LabelLine& line : marks_) draw_notes(line);
     // Without a line of its own, a note takes the place of offsets only where nobody asks for them.
@@ -93,7 +97,8 @@ void ReplicaCell::draw_bar() {
                      : own == Standing::in_sync ? theme.in_sync
                                                 : theme.offline});
     if (has_crown && own == Standing::leader)
-        scene::draw_crown(pad_.sketch, {bar.x + 3, bar.centre().y - 4.5, 12, 9}, theme.on_dark);
+        pad_.crown({bar.x + 3, bar.centre().y - 4.5, 12, 9}, theme.on_dark,
+                   source_.text(row_.partition));
     if (number_width > 0)
         pad_.write({bar.right() + 5, row_.area.y, number_width, row_.area.height},
                    {fmt::to_string(replica_.log_end.value)}, pad_.quiet());
@@ -112,8 +117,10 @@ void ReplicaCell::draw_role() {
     }
     if (rect.height <= 0 || (is_topic && pad_.shows(Layer::transactions))) return;
     const bool leads = standing() == Standing::leader;
-    if (leads) {
-        scene::draw_crown(pad_.sketch, {rect.x, rect.y + 3, 15, 11}, pad_.accented().colour);
+    // A leader that is down keeps a gray crown until another is elected.
+    if (is_elected()) {
+        pad_.crown({rect.x, rect.y + 3, 15, 11}, leads ? pad_.accented().colour : pad_.theme.link,
+                   source_.text(row_.partition));
         rect = {rect.x + 20, rect.y, rect.width - 20, rect.height};
     }
     const double width = pad_.write(rect, {is_topic ? name_ : role(rect.width - 4)},
@@ -129,14 +136,13 @@ const LogBatch* ReplicaCell::batch_in(const Slot& slot) const {
         return one.ghost != nullptr && one.offset == slot.offset &&
                one.ghost->record == source_.record_in(row_.partition, *batch, slot.offset);
     };
-    return (slot.ghost != nullptr ? is_its_ghost(slot)
-                                  : std::ranges::none_of(row_.slots, is_its_ghost))
+    return (slot.ghost != nullptr ? is_its_ghost(slot) : std::ranges::none_of(slots_, is_its_ghost))
                ? batch
                : nullptr;
 }
 
 void ReplicaCell::draw_slot(std::size_t place) {
-    const Slot& slot = row_.slots[place];
+    const Slot& slot = slots_[place];
     const Rect card = card_at(place);
     const scene::Theme& theme = pad_.theme;
     if (const double x = card.x - board_.card_gap / 2;
@@ -144,9 +150,12 @@ void ReplicaCell::draw_slot(std::size_t place) {
         pad_.sketch.line({x, card.y - 4}, {x, card.bottom() + 4},
                          {theme.ink, 1.8, scene::Dash::dotted});
     if (const LogBatch* batch = batch_in(slot)) {
-        if (batch->control) return draw_marker(*batch, card);
-        if (const auto record = source_.record_in(row_.partition, *batch, slot.offset))
+        if (const auto record = batch->control
+                                    ? std::nullopt
+                                    : source_.record_in(row_.partition, *batch, slot.offset))
             return draw_record(*record, *batch, place);
+        const auto moving = pad_.token_part(card, sprite_id("other", slot.offset.value));
+        if (batch->control) return draw_marker(*batch, card);
         scene::draw_card(pad_.sketch, card, "?", scene::idle_card(theme));
     } else if (slot.ghost != nullptr && is_main()) {
         draw_ghost(*slot.ghost, place);
@@ -157,7 +166,7 @@ void ReplicaCell::draw_slot(std::size_t place) {
 
 /// Where the replica has had a record.
 void ReplicaCell::draw_absence(std::size_t place) {
-    const Slot& slot = row_.slots[place];
+    const Slot& slot = slots_[place];
     const bool was_cut = slot.ghost != nullptr &&
                          std::ranges::any_of(replica_.log.last_cut(), [&](const LogBatch& batch) {
                              return batch.epoch == slot.ghost->epoch && batch.base <= slot.offset &&
@@ -171,6 +180,8 @@ void ReplicaCell::draw_absence(std::size_t place) {
                             : slot.offset < replica_.log_start ? pad_.say("deleted", "已删除")
                                                                : pad_.say("compacted", "已压实");
     const Rect card = card_at(place);
+    if (is_main() || was_cut) note(place, why, pad_.quiet());
+    const auto moving = pad_.token_part(card, sprite_id("absent", slot.offset.value));
     if (!source_.is_live)
         pad_.begin(EntityKind::mark, fmt::format("mark:deleted:{}#{}", id_, slot.offset.value),
                    card, pad_.say("offset {}", "偏移量 {}", slot.offset.value), why);
@@ -179,7 +190,6 @@ void ReplicaCell::draw_absence(std::size_t place) {
         {scene::transparent, {pad_.theme.link, 1.2, scene::Dash::dotted}, pad_.theme.quiet});
     scene::draw_deleted(pad_.sketch, card, pad_.theme, 1.2);
     pad_.sketch.end();
-    if (is_main() || was_cut) note(place, why, pad_.quiet());
 }
 
 void ReplicaCell::draw_ghost(const Harm& lost, std::size_t place) {
@@ -191,7 +201,8 @@ void ReplicaCell::draw_ghost(const Harm& lost, std::size_t place) {
                                      lost.record.number.value, id_),
                .place = fmt::format("{}#{}", name_, place),
                .state = pad_.say("lost, partition {}", "丢失，分区 {}", row_.partition.index),
-               .sign = HarmSign::lost});
+               .sign = HarmSign::lost,
+               .serial = lost.offset.value});
     note(place,
          lost.offset.value < 0 ? pad_.say("never written", "从未写入")
                                : pad_.say("acked, but lost", "已确认，但丢失"),
@@ -206,19 +217,7 @@ bool ReplicaCell::is_at_risk(const Slot& slot) const {
     if (!source_.is_live || topic->waits_for_all || !is_elected() || row_.state->isr.count < 2 ||
         (!source_.emphasis.shows_risk && standing() != Standing::down))
         return false;
-    const auto brings_it = [&](const MessageView& one) {
-        const auto all = source_.history.cargo.find(one.message.message);
-        return all != source_.history.cargo.end() &&
-               std::ranges::any_of(all->second, [&](const Cargo& cargo) {
-                   return cargo.partition == row_.partition && cargo.offset.value >= 0 &&
-                          cargo.offset + cargo.count > slot.offset;
-               });
-    };
-    return std::ranges::none_of(row_.replicas,
-                                [&](const ReplicaView* other) {
-                                    return other != &replica_ && other->log_end > slot.offset;
-                                }) &&
-           std::ranges::none_of(source_.view.in_flight(), brings_it);
+    return first_unreplicated(source_, replica_).value_or(replica_.log_end) <= slot.offset;
 }
 
 std::string ReplicaCell::detail_of(RecordId record, const LogBatch& batch,
@@ -237,7 +236,7 @@ std::string ReplicaCell::detail_of(RecordId record, const LogBatch& batch,
 }
 
 void ReplicaCell::draw_record(RecordId record, const LogBatch& batch, std::size_t place) {
-    const Slot& slot = row_.slots[place];
+    const Slot& slot = slots_[place];
     const Rect rect = card_at(place);
     const scene::Theme& theme = pad_.theme;
     const Standing own = standing();
@@ -250,10 +249,10 @@ void ReplicaCell::draw_record(RecordId record, const LogBatch& batch, std::size_
               .place = fmt::format("{}#{}", name_, place),
               .state = pad_.say("partition {}, offset {}, on {}", "分区 {}，偏移量 {}，在 {} 上",
                                 row_.partition.index, slot.offset.value, name_),
-              .detail = detail_of(record, batch, slot.offset)};
+              .detail = detail_of(record, batch, slot.offset),
+              .serial = slot.offset.value};
     if (slot.ghost != nullptr || is_at_risk(slot)) {
-        if (slot.ghost == nullptr && !source_.emphasis.has_subject)
-            scene::draw_attention(pad_.sketch, rect, theme);
+        card.is_ringed = slot.ghost == nullptr && !source_.emphasis.has_subject;
         note(place,
              source_.is_live ? pad_.say("not replicated", "未复制")
                              : pad_.say("not on the leader", "Leader 上没有"),
@@ -267,17 +266,18 @@ void ReplicaCell::draw_record(RecordId record, const LogBatch& batch, std::size_
         card.state = pad_.say("{}, {}", "{}，{}", pad_.harm_word(sign_of(**harm)), card.state);
         for (std::size_t i = 0;
              i < place && (*harm)->is_duplicate() && !pad_.shows(Layer::transactions); ++i)
-            if (row_.slots[i].ghost == nullptr && row_.slots[i].offset == (*harm)->other_offset)
-                scene::draw_tie(pad_.sketch, {rect.centre().x, rect.y},
-                                {card_at(i).centre().x, rect.y}, 6, theme);
+            if (slots_[i].ghost == nullptr && slots_[i].offset == (*harm)->other_offset)
+                pad_.tie(rect, card_at(i), card.serial);
     }
     draw_oddities(card, batch, place);
     pad_.card(rect, card);
-    if (replica_.log.is_damaged(slot.offset)) scene::draw_crack(pad_.sketch, rect, theme, 1.2);
+    if (!replica_.log.is_damaged(slot.offset)) return;
+    const auto moving = pad_.token_part(rect, sprite_id("crack", card.serial));
+    scene::draw_crack(pad_.sketch, rect, theme, 1.2);
 }
 
 void ReplicaCell::draw_oddities(Card& card, const LogBatch& batch, std::size_t place) {
-    const Slot& slot = row_.slots[place];
+    const Slot& slot = slots_[place];
     const auto mark = [&](const std::string& words, bool is_harm) {
         card.state += pad_.say(", {}", "，{}", words);
         note(place, words, is_harm ? pad_.harmful() : pad_.bold(14));
@@ -322,26 +322,30 @@ void ReplicaCell::draw_notes(LabelLine& line) {
     std::erase_if(notes_, [&](const Note& one) {
         const double width = text_width(one.text, one.style) + 1;
         const auto rect = line.claim(one.x - width / 2, width, width / 2);
-        if (rect) pad_.sketch.text(*rect, one.text, one.style);
-        return rect.has_value();
+        if (!rect) return false;
+        const auto moving = pad_.token_part(*rect, sprite_id(one.text));
+        pad_.sketch.text(*rect, one.text, one.style);
+        return true;
     });
 }
 
 void ReplicaCell::draw_offsets() {
-    if (!is_main() || !board_.has_offsets(cell_)) return;
+    if ((!is_main() && !own_slots_) || !board_.has_offsets(cell_)) return;
     if (!source_.is_live)
         pad_.begin(
             EntityKind::mark, "mark:offsets:" + id_, board_.offset_line(cell_),
             pad_.say("offsets", "偏移量"),
             pad_.say("log start offset {}, log end offset {}", "日志起始偏移量 {}，末端偏移量 {}",
                      replica_.log_start.value, replica_.log_end.value));
-    for (std::size_t i = 0; i < row_.slots.size(); ++i) {
-        const Slot& slot = row_.slots[i];
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+        const Slot& slot = slots_[i];
         if (slot.ghost != nullptr || slot.offset >= replica_.log_end) continue;
         const std::string number = fmt::to_string(slot.offset.value);
         const double width = text_width(number, pad_.quiet()) + 0.5;
-        if (const auto rect = offsets_.claim(card_at(i).centre().x - width / 2, width, 3))
-            pad_.sketch.text(*rect, number, pad_.quiet());
+        const auto rect = offsets_.claim(card_at(i).centre().x - width / 2, width, 3);
+        if (!rect) continue;
+        const auto moving = pad_.token_part(*rect, sprite_id("offset", slot.offset.value));
+        pad_.sketch.text(*rect, number, pad_.quiet());
     }
     pad_.sketch.end();
 }
@@ -349,8 +353,7 @@ void ReplicaCell::draw_offsets() {
 /// A replica that is so far behind that none of its records is in view is not empty.
 void ReplicaCell::draw_lag() {
     if (is_main() || replica_.log_end <= replica_.log_start ||
-        std::ranges::any_of(row_.slots,
-                            [&](const Slot& slot) { return batch_in(slot) != nullptr; }))
+        std::ranges::any_of(slots_, [&](const Slot& slot) { return batch_in(slot) != nullptr; }))
         return;
     const std::int64_t last = replica_.log_end.value - 1;
     pad_.write({cell_.x, card_at(0).y, cell_.width, board_.card.height},

@@ -70,6 +70,8 @@ private:
     const Row& row_;
     const ReplicaView& replica_;
     const NodeView& node_;
+    std::optional<std::vector<Slot>> own_slots_;
+    const std::vector<Slot>& slots_;
     std::string name_;  // of its broker
     std::string id_;    // `orders/0@broker-1`
     Rect cell_;

@@ -9,7 +9,7 @@ std::optional<double> ReplicaCell::before(core::Offset offset) const {
     const auto gap = [&](std::size_t place) {
         return card_at(place).x - (board_.pitch() - board_.card.width) / 2;
     };
-    const std::vector<Slot>& slots = row_.slots;
+    const std::vector<Slot>& slots = slots_;
     for (std::size_t i = 0; i < slots.size(); ++i)
         if (slots[i].offset + 1 == offset && batch_in(slots[i]) != nullptr) return gap(i + 1);
     for (std::size_t i = 0; i < slots.size(); ++i)
@@ -22,6 +22,7 @@ void ReplicaCell::label(LabelLine& line, double x, std::initializer_list<std::st
     for (const std::string& text : texts) {
         const double width = text_width(text, style) + 1;
         if (const auto rect = line.claim(x - width / 2, width, cell_.width + width)) {
+            const auto moving = pad_.frame_part(*rect, sprite_id(without_numbers(*texts.begin())));
             pad_.sketch.text(*rect, text, style);
             return;
         }
@@ -32,6 +33,8 @@ void ReplicaCell::flag(core::Offset offset, std::initializer_list<std::string> t
                        Colour edge) {
     const auto x = before(offset);
     const double y = card_at(0).bottom() + 2;
+    const auto moving =
+        pad_.frame_part({x.value_or(cell_.x), y, 1, 1}, sprite_id(without_numbers(*texts.begin())));
     if (x) pad_.sketch.polygon({{*x, y}, {*x + 4.5, y + 9}, {*x - 4.5, y + 9}}, {edge});
     if (marks_.empty() && !board_.is_level)
         return label(captions_, x.value_or(cell_.x), texts, pad_.plain());
@@ -46,6 +49,7 @@ void ReplicaCell::flag(core::Offset offset, std::initializer_list<std::string> t
                     line.claim(x.value_or(cell_.x) - width / 2, width, reach + width / 2 + 4);
                 if (!pill) continue;
                 if (x) pad_.sketch.line({*x, y + 8}, {*x, y + 18}, {edge, 1.6});
+                const auto own = pad_.frame_part(*pill, sprite_id("pill"));
                 return pad_.pill(*pill, text, fill, {edge, 1.2});
             }
 }
@@ -63,6 +67,7 @@ void ReplicaCell::draw_high_watermark() {
             EntityKind::mark, "mark:hw:" + id_, {*x - 2, card.y - 6, 4, card.height + 8}, words,
             pad_.say("consumers can read the records before it", "消费者可以读取它之前的消息"));
     if (const double top = card.y - 6; x) {
+        const auto moving = pad_.frame_part({*x, top, 1, 1}, sprite_id("high watermark"));
         pad_.sketch.line({*x, top}, {*x, card.bottom() + 2}, {style.colour, leads ? 2 : 1.2});
         pad_.sketch.polygon({{*x, top - 1}, {*x, top + 6}, {*x - 8, top + 2.5}}, {style.colour});
     }
@@ -74,9 +79,11 @@ void ReplicaCell::draw_high_watermark() {
 void ReplicaCell::draw_last_stable_offset() {
     const core::Offset stable = replica_.log.last_stable_offset(replica_.hw);
     if (!pad_.shows(Layer::transactions) || stable >= replica_.hw) return;
-    if (const auto x = before(stable))
-        pad_.sketch.box({*x - 2, card_at(0).y - 3, 4, board_.card.height + 6}, 2,
-                        {pad_.theme.attention}, {pad_.theme.ink, 1});
+    if (const auto x = before(stable)) {
+        const Rect bar{*x - 2, card_at(0).y - 3, 4, board_.card.height + 6};
+        const auto moving = pad_.token_part(bar, sprite_id("last stable offset"));
+        pad_.sketch.box(bar, 2, {pad_.theme.attention}, {pad_.theme.ink, 1});
+    }
     flag(stable,
          {pad_.say("Last stable offset {}", "最后稳定偏移量 {}", stable.value),
           fmt::format("LSO {}", stable.value)},
@@ -125,13 +132,14 @@ void ReplicaCell::draw_readers() {
 }
 
 void ReplicaCell::draw_batches() {
-    for (std::size_t first = 0, end = 0; first < row_.slots.size(); first = end) {
-        const LogBatch* batch = batch_in(row_.slots[first]);
-        while (end < row_.slots.size() && batch_in(row_.slots[end]) == batch) ++end;
+    for (std::size_t first = 0, end = 0; first < slots_.size(); first = end) {
+        const LogBatch* batch = batch_in(slots_[first]);
+        while (end < slots_.size() && batch_in(slots_[end]) == batch) ++end;
         if (batch == nullptr || batch->control) continue;
         const Rect left = card_at(first);
         const Rect frame{left.x - 3, left.y - 4, card_at(end - 1).right() - left.x + 6,
                          left.height + 7};
+        const auto moving = pad_.frame_part(frame, sprite_id("batch", batch->base.value));
         pad_.sketch.box(frame, 4, {pad_.theme.out_of_sync});
         if (is_main())
             note(first, pad_.say("batch of {}", "{} 条一批", batch->count), pad_.bold(14));
@@ -140,13 +148,13 @@ void ReplicaCell::draw_batches() {
 
 void ReplicaCell::draw_transactions() {
     const auto owner = [&](std::size_t place) {
-        const LogBatch* batch = batch_in(row_.slots[place]);
+        const LogBatch* batch = batch_in(slots_[place]);
         return batch != nullptr ? replica_.log.transaction_of(*batch) : nullptr;
     };
     const scene::Theme& theme = pad_.theme;
-    for (std::size_t first = 0, end = 0; first < row_.slots.size(); first = end) {
+    for (std::size_t first = 0, end = 0; first < slots_.size(); first = end) {
         const LogTransaction* own = owner(first);
-        while (end < row_.slots.size() && owner(end) == own) ++end;
+        while (end < slots_.size() && owner(end) == own) ++end;
         if (own == nullptr) continue;
         const Rect left = card_at(first);
         Rect band{left.x - 1.5, left.y - 3, card_at(end - 1).right() - left.x + 3, left.height + 6};
@@ -158,6 +166,7 @@ void ReplicaCell::draw_transactions() {
                                ? captions_.claim(band.centre().x - width / 2, width, 3)
                                : std::nullopt;
         if (title) band = {band.x, title->y - 1, band.width, band.bottom() - title->y + 1};
+        const auto moving = pad_.frame_part(band, sprite_id("transaction", own->first.value));
         if (own->marker)
             pad_.sketch.box(band, 6,
                             {scene::faded(own->is_committed ? theme.good : theme.edge, 0.18)});
@@ -186,10 +195,10 @@ void ReplicaCell::draw_marker(const LogBatch& batch, Rect card) {
 }
 
 void ReplicaCell::draw_synced() {
-    for (std::size_t i = 0; i < row_.slots.size(); ++i) {
-        if (batch_in(row_.slots[i]) == nullptr) continue;
+    for (std::size_t i = 0; i < slots_.size(); ++i) {
+        if (batch_in(slots_[i]) == nullptr) continue;
         const Rect card = card_at(i);
-        const bool is_synced = row_.slots[i].offset < replica_.synced;
+        const bool is_synced = slots_[i].offset < replica_.synced;
         pad_.sketch.line({card.x - 2, card.bottom() + 3}, {card.right() + 2, card.bottom() + 3},
                          is_synced ? scene::Pen{pad_.theme.ink, 3.5}
                                    : scene::Pen{pad_.theme.edge, 2, scene::Dash::dotted});

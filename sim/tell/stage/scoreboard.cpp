@@ -124,7 +124,8 @@ void draw_score(Marks& pad, Rect rect, const Scores& scores, Score score) {
 }
 
 double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
-                       std::span<const scene::OtherHarm> others, bool hides_zeros) {
+                       std::span<const scene::OtherHarm> others, bool hides_zeros,
+                       bool exceeds_picture) {
     std::vector<ScoreTerm> terms = equation_of(pad, scores);
     for (const Score score : {Score::duplicated, Score::out_of_order})
         terms.push_back(term_of(pad, scores, score));
@@ -149,6 +150,11 @@ double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
         });
         for (ScoreTerm& term : terms) term.before = {};
         while (terms.size() > 1 && is_too_wide()) terms.pop_back();
+    }
+    if (exceeds_picture && terms.front().id == "sent") {
+        const std::string name =
+            std::exchange(terms.front().name, pad.say("sent, all topics", "已发送（所有主题）"));
+        if (is_too_wide()) terms.front().name = name;
     }
     return draw_terms(pad, area, terms);
 }

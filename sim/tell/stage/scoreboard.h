@@ -17,9 +17,11 @@ Bilingual title_of(Score score);
 /// In a low `rect`, its number and its name share a line.
 void draw_score(Marks& pad, Rect rect, const Scores& scores, Score score);
 /// It ends at the right edge of `area`, and returns where it starts. Where it is narrow, the zeros
-/// go first. With `hides_zeros`, those after the equation go as soon as it is crowded.
+/// go first. With `hides_zeros`, those after the equation go as soon as it is crowded. If
+/// it `exceeds_picture`, it says that it counts all topics.
 double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
-                       std::span<const scene::OtherHarm> others = {}, bool hides_zeros = false);
+                       std::span<const scene::OtherHarm> others = {}, bool hides_zeros = false,
+                       bool exceeds_picture = false);
 /// In two lines, for a phone. Returns where it ends.
 double stack_scoreboard(Marks& pad, Rect area, const Scores& scores);
 

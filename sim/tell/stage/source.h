@@ -53,6 +53,7 @@ struct Emphasis {
     bool is_aiming = false;    ///< a click anywhere on a node must hit that node
     bool shows_risk = false;   ///< of records that are acked, and that no follower has
     bool has_subject = false;  ///< then such records get no ring
+    std::optional<Tool> tool;  ///< that is being aimed
 };
 
 class Source {

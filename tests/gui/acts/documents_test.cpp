@@ -2,6 +2,7 @@
 
 #include "gui/audit/audit_page.h"
 #include "gui/editor/editing.h"
+#include "gui/engine/system_motion.h"
 #include "gui/panels/problems_panel.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "tests/gui/support/scripted_window.h"
@@ -10,6 +11,7 @@
 #include <QComboBox>
 #include <QFile>
 #include <QMenu>
+#include <QTemporaryDir>
 
 namespace brokerscope::tests {
 namespace {
@@ -124,6 +126,50 @@ TEST_F(Documents, a_continued_sandbox_of_an_earlier_release_opens_at_the_next_st
     EXPECT_EQ(workspace.settings().text(u"sandbox/continued"_s), QString());
     lines({"click button:close"});
     EXPECT_NE(window.sandbox(), nullptr);
+}
+
+TEST_F(Documents, scripts_still_click_the_settings_row_of_a_continued_sandbox) {
+    line(u"open "_s + gui::toQt(source_path("tests/compat/4fb680f/sandbox/continued.yaml")));
+    const auto has = [&](std::string_view text) {
+        return workspace.recording().save().contains(text);
+    };
+    lines({"click button:acks:1", "click button:acks:1"});
+    EXPECT_TRUE(has("acks: 1"));
+    lines({"click button:min-isr:+", "click button:partitions:+", "click button:partitions:-"});
+    EXPECT_TRUE(has("min.insync.replicas: 3"));
+    EXPECT_TRUE(has("add-partitions"));
+    lines({"click button:more", "choose shop: linger.ms=100"});
+    EXPECT_TRUE(has("linger.ms: 100") && has("acks: 1") && has("add-partitions"));
+    lines({"click button:explain", "expect Cause:"});
+}
+
+TEST_F(Documents, a_continued_run_is_saved_with_its_moment_and_its_layers) {
+    line(u"open "_s + gui::toQt(source_path("tests/compat/4fb680f/sandbox/continued.yaml")));
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"saved.yaml"_s);
+    window.world().pressControl("button:show:epochs");
+    lines({"seek 30ms"});
+    line(u"save "_s + file);
+    window.world().pressControl("button:hide:epochs");
+    lines({"open life-of-a-record"});
+    line(u"open "_s + file);
+    EXPECT_EQ(workspace.playback()->time().ns, 30'000'000);
+    EXPECT_TRUE(workspace.viewer().staging().shown.has(sim::stage::Layer::epochs));
+}
+
+TEST(ReducedMotion, follows_the_desktop) {
+    const QTemporaryDir folder;
+    QFile file(folder.filePath(u"kdeglobals"_s));
+    const QByteArray before = qgetenv("XDG_CONFIG_HOME");
+    qputenv("XDG_CONFIG_HOME", folder.path().toUtf8());
+    qputenv("XDG_CURRENT_DESKTOP", "KDE");
+    EXPECT_FALSE(gui::systemReducesMotion());
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write("[KDE]\nAnimationDurationFactor=0\n");
+    file.close();
+    EXPECT_TRUE(gui::Workspace().reducedMotion());
+    qunsetenv("XDG_CURRENT_DESKTOP");
+    qputenv("XDG_CONFIG_HOME", before);
 }
 
 TEST_F(Documents, the_audit_finds_a_loss_and_shows_it) {

@@ -28,6 +28,8 @@ struct Preferences {
     bool reduces_motion = false;
     bool is_presenting = false;
     bool is_slide = false;  ///< only the stage and the transport bar
+    /// The clock slows down for records and for harm, unless the user has chosen real time.
+    bool follows_story = false;
 };
 
 struct Menu {

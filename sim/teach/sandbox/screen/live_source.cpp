@@ -74,6 +74,7 @@ void LiveSource::emphasize() {
     if (state_.zoom && *state_.zoom < topic.settings.partitions)
         emphasis.zoom = {name(topic.name), *state_.zoom};
     emphasis.is_aiming = state_.tool.has_value();
+    emphasis.tool = state_.tool;
     // The picture has one subject, unless the user is aiming at the next.
     emphasis.has_subject = state_.subject.index() != 0 && !state_.tool;
     emphasis.shows_risk = !state_.is_playing || state_.tool;

@@ -51,6 +51,10 @@ double stack_layer_menu(Pad& pad, Rect area);
 /// The timeline runs from time 0 to here. It grows in steps, so that its marks stand still.
 core::Instant timeline_end(const Sandbox& sandbox);
 
+inline constexpr int slow_motion = 6;
+/// How many times slower than its speed the clock runs now.
+int slowdown_of(const Sandbox& sandbox, const ViewState& state);
+
 stage::Transport transport_of(const Pad& pad);
 /// Nothing for what an operator does.
 std::optional<scene::TimelineMark> mark_of(const Firing& firing, std::string_view language);

@@ -29,14 +29,14 @@ Screen::Screen(Script script) : sandbox_(std::move(script)), noticed_(sandbox_.n
 
 bool Screen::advance(double seconds) {
     if (!state_.is_playing && !sandbox_.is_catching_up()) {
-        const bool was_testing = is_testing();
-        if (was_testing) test_remedy();
-        return was_testing;
+        const bool was_moving = is_testing() || motion_.has_begun();
+        if (is_testing()) test_remedy();
+        motion_.rest(seconds, [this] { return painter_(*this); });
+        return was_moving;
     }
     notice_age_ += seconds;
     if (notice_age_ > notice_seconds) state_.notice = {};
-    sandbox_.advance(
-        core::Duration{static_cast<std::int64_t>(seconds * speeds[state_.speed] * 1e9)});
+    play(seconds);
     notice_harm();
     follow_baseline();
     test_remedy();
@@ -104,10 +104,13 @@ void Screen::perform(const Command& command) {
     const std::size_t topics = deployment.topics().size();
     const std::size_t groups = deployment.topics()[shown_topic(deployment, state_)].groups.size();
     state_.settings_before = deployment.topics()[shown_topic(deployment, state_)].settings;
+    const bool is_animated = animated_ == sandbox_.now();
     if (const auto refused = sandbox_.perform(command)) {
         state_.notice = *refused;
         return;
     }
+    // A command takes a millisecond, which is no jump.
+    if (is_animated) animated_ = sandbox_.now();
     remedy_test_.reset();
     state_.notice = command;
     state_.tool.reset();
@@ -278,6 +281,8 @@ void Screen::move_in_time(std::string_view id) {
         seek(sandbox_.live());
     } else if (id == "speed") {
         state_.speed = (state_.speed + 1) % speeds.size();
+    } else if (id == "real-time") {
+        state_.is_real_time = !state_.is_real_time;
     } else if (id == "slower" || id == "faster") {
         state_.speed =
             std::clamp<std::size_t>(state_.speed + (id == "faster" ? 2 : 0), 1, speeds.size()) - 1;

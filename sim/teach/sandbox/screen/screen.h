@@ -6,9 +6,11 @@
 #include "sim/teach/sandbox/model/sandbox.h"
 #include "sim/teach/sandbox/screen/view_state.h"
 #include "sim/tell/scene/draw_list.h"
+#include "sim/tell/scene/motion.h"
 #include "sim/tell/scene/theme.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -28,11 +30,16 @@ public:
     /// The same for a phone: everything in one column, as tall as it needs to be.
     scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language,
                                  double width) const;
+    /// One of those two, with everything that is on its way where it is now. `theme` must outlive
+    /// the screen.
+    scene::DrawList frame(const scene::Theme& theme, std::string_view language, scene::Size size,
+                          bool is_upright = false);
+    void come_to_rest() { motion_.cut(); }
     /// `seconds` of real time have passed. False if the picture is still the same.
     bool advance(double seconds);
     /// `entity` is an ID in the draw list, or one of the controls that only keys have:
     /// `button:redo`, `button:slower`, `button:faster`, `button:start`, `button:live`,
-    /// `button:cancel`. `across` is where in the entity, from 0 to 1.
+    /// `button:real-time`, `button:cancel`. `across` is where in the entity, from 0 to 1.
     Request press(std::string_view entity, double across = 0.5);
     Status status() const;
     Menu menu(std::string_view language) const;
@@ -52,6 +59,7 @@ public:
     void end_search(BreakResult result);
 
 private:
+    void play(double seconds);
     Request press_node(const std::string& node);
     Request press_button(std::string_view id);
     void move_in_time(std::string_view id);
@@ -82,6 +90,10 @@ private:
     std::optional<RemedyTest> remedy_test_;
     core::Instant noticed_;  // harm up to here has had its callout
     double notice_age_ = 0;
+    scene::Motion motion_;
+    std::function<scene::DrawList(const Screen&)> painter_;  // of the latest frame
+    core::Instant animated_;  // `motion_` has come this far; any other time is a jump
+    int slowdown_ = 1;        // changes only on a beat
 };
 
 }  // namespace brokerscope::sim::sandbox

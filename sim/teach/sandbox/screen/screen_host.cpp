@@ -9,7 +9,8 @@ namespace brokerscope::sim::sandbox {
 
 Status Screen::status() const {
     return {.now = sandbox_.now(),
-            .is_moving = state_.is_playing || sandbox_.is_catching_up() || is_testing(),
+            .is_moving = state_.is_playing || sandbox_.is_catching_up() || is_testing() ||
+                         motion_.has_begun(),
             .is_aiming = state_.tool.has_value(),
             .can_cancel = state_.tool || state_.zoom || state_.subject.index() != 0 ||
                           state_.stage.is_menu_open,

@@ -54,6 +54,10 @@ stage::Transport transport_of(const Pad& pad) {
         .can_undo = pad.sandbox.can_undo(),
         .speed = speeds[pad.state.speed],
         .more = {{"reset", pad.say("Reset", "重置")}, {"save", pad.say("Save…", "保存…")}}};
+    if (pad.state.is_real_time)
+        transport.clock = stage::Transport::Clock::real;
+    else if (pad.state.is_playing && slowdown_of(pad.sandbox, pad.state) == slow_motion)
+        transport.clock = stage::Transport::Clock::slow;
     if (pad.state.shows_all_controls)
         transport.more.insert(transport.more.begin(), {"rewind", pad.say("Rewind", "倒回")});
     return transport;

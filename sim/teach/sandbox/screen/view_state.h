@@ -68,6 +68,7 @@ struct ViewState {
     std::optional<Tool> tool;
     bool is_playing = true;
     std::size_t speed = 2;  ///< a place in `speeds`
+    bool is_real_time = false;
     std::string key = "alice";
     std::string value;
     Subject subject;
