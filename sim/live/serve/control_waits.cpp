@@ -133,6 +133,9 @@ std::string ControlWaits::why_behind(const Wait& wait) {
         for (const auto& [partition, offset] : groups_.group(wait.group).offsets)
             topics.insert(partition.topic);
     if (topics.empty()) return "it has not committed any offsets";
+    if (wait.topics.empty())
+        for (const auto& [member, assigned] : groups_.group(wait.group).topics)
+            topics.insert(assigned.begin(), assigned.end());
     const scenario::Scenario whole = run_.whole_scenario();
     for (const std::string& name : topics) {
         const scenario::Topic* topic = whole.topic(name);

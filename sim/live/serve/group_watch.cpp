@@ -90,6 +90,10 @@ void GroupWatch::on_event(const core::trace::Event& event) {
         groups_[text(joined->group)].members.insert(text(joined->member));
     } else if (const auto* left = std::get_if<trace::MemberLeft>(&fact)) {
         groups_[text(left->group)].members.erase(text(left->member));
+        groups_[text(left->group)].topics.erase(text(left->member));
+    } else if (const auto* given = std::get_if<trace::PartitionAssigned>(&fact)) {
+        groups_[text(given->group)].topics[text(given->member)].insert(
+            text(given->partition.topic));
     } else if (const auto* changed = std::get_if<trace::TxnChanged>(&fact)) {
         if (changed->state == trace::TxnState::ongoing)
             open_transactions_.insert(text(changed->transactional_id));

@@ -20,7 +20,9 @@ public:
     struct Group {
         std::map<core::TopicPartition, core::Offset> offsets;
         std::set<std::string> members;  ///< their IDs
-        core::Duration lock_duration;   ///< of a share group, whose `offsets` are its start offsets
+        /// The topics that each of them has been assigned.
+        std::map<std::string, std::set<std::string>> topics;
+        core::Duration lock_duration;  ///< of a share group, whose `offsets` are its start offsets
     };
 
     /// `run` outlives it. Only events from now on are known.
