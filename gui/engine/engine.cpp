@@ -177,7 +177,8 @@ JobId Engine::explain(RecordingPtr recording, sim::Question question,
                                       .report = recording->report(),
                                       .scenario = whole,
                                       .variants = variants,
-                                      .reruns = reruns ? &*reruns : nullptr},
+                                      .reruns = reruns ? &*reruns : nullptr,
+                                      .program = recording->program()},
                                      question);
             if (!told) return std::unexpected(toQt(told.error()));
             return std::move(*told);

@@ -1,5 +1,6 @@
 #include "sim/session/recording.h"
 
+#include "sim/judge/view/program_account.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/action_time.h"
@@ -97,6 +98,8 @@ Recording::Recording(StoredRun stored)
             damage->offset, damage->reason);
     else
         notice_ = unfinished_notice(stored_->trace.header);
+    if (auto account = read_program_account(stored_->trace.header))
+        program_ = std::make_unique<ProgramAccount>(*std::move(account));
     read();
 }
 

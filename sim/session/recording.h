@@ -24,6 +24,7 @@
 namespace brokerscope::sim {
 
 class Session;
+struct ProgramAccount;
 struct StoredRun;
 
 class Recording {
@@ -52,6 +53,8 @@ public:
     const std::string& complaint() const { return complaint_; }
     /// Null, or the trace file that this was read from.
     const LoadedTrace* file() const;
+    /// Null, unless a crash test has saved it.
+    const ProgramAccount* program() const { return program_.get(); }
     /// Empty, or a sentence for who sees it: the trace file is damaged, or this run was made by an
     /// act in a stored one and is another up to there.
     const std::string& notice() const { return notice_; }
@@ -88,6 +91,7 @@ private:
 
     std::unique_ptr<Session> session_;  // or:
     std::unique_ptr<StoredRun> stored_;
+    std::unique_ptr<ProgramAccount> program_;
     std::string complaint_;
     std::string notice_;
     const TraceStore* store_;

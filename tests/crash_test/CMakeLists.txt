@@ -11,12 +11,14 @@ function(crash_test name labels tests)
         LABELS "${labels}" TIMEOUT 900 FIXTURES_REQUIRED clients
         ENVIRONMENT BROKERSCOPE_EXECUTABLE=$<TARGET_FILE:brokerscope>)
 endfunction()
-foreach(part results problems processes files exercises passes hooks shapes inputs)
+foreach(part results problems processes files exercises passes hooks shapes inputs storms causes)
     crash_test(${part} "compat;waits" ${part}_test.py)
 endforeach()
 crash_test(examples.python "compat;waits" examples_test.py::test_python_outbox)
 crash_test(examples.node sweep examples_test.py::test_node_redis)
 crash_test(examples.spring sweep examples_test.py::test_spring_postgres)
+crash_test(libraries sweep libraries_test.py)
+set_tests_properties(crash_test.libraries PROPERTIES TIMEOUT 1800 RUN_SERIAL ON)
 crash_test(timers sweep timers_test.py)
 # The time limit is checked only by the long tests, which have the machine to themselves.
 foreach(mode correct transactional commits-first not-idempotent ignores-send-errors thread-pool no-flush

@@ -40,7 +40,7 @@ class Command:
         return self.run(self.executable, "crash-test", "client-orders", *words)
 
     def search(self, *words):
-        """Runs only the targeted trials."""
+        """Runs only the required trials."""
         return self.run(self.executable, "crash-test", "--budget", "1s", *words)
 
     def report(self, *words):
@@ -72,6 +72,10 @@ class Command:
         path.chmod(0o755)
         return path
 
+    def orders(self, count):
+        self.write("orders.txt", "".join(f'{{"id": "order-{n + 1}"}}\n' for n in range(count)))
+        return "--input", "orders=orders.txt"
+
     def trial(self, fault, step, **more):
         """The option that runs only this trial."""
         trial = {"brokerscope.trial": 2, "fault": fault, "step": step, "nth": 1, **more}
@@ -97,3 +101,9 @@ def project(command):
     """The command in a folder with small services, and two.yaml with two orders."""
     shutil.copytree(ROOT / "tests/crash_test/programs", command.folder, dirs_exist_ok=True)
     return command
+
+
+@pytest.fixture
+def orders(project):
+    """The options for five orders."""
+    return project.orders(5)

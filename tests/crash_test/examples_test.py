@@ -55,7 +55,7 @@ def failure_that_the_fix_removes(command, folder, *options):
     report = command.report(*words, "--env", "FIXED=1")
     assert report["verdict"] == "passed", command.summary(report)
     tried = {one["fault"] for one in report["trials"] if one["proxy"]}
-    assert tried == {"kill-before", "kill-after", "lose-response", "outage"}
+    assert tried >= {"lose-request", "kill-before", "kill-after", "lose-response", "outage"}
     return failure
 
 

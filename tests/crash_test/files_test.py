@@ -55,7 +55,7 @@ def test_a_trial_that_does_not_fit_is_reported_and_replaces_nothing(command, sta
     done = command.run(
         *mount, "sh", "-c", script, "-", *start, *options, "--", "python3", "send.py"
     )
-    assert f"{old}: cannot write: No space left on device" in done.stderr
+    assert f"{old}.2: cannot write: No space left on device" in done.stderr
     assert (command.folder / "left").read_text() == f"{old}/trial.json:old\n"
     recording = json.loads(done.stdout)["trials"][0]["recording"]
     assert command.run(command.executable, "replay", recording).returncode == 0

@@ -18,8 +18,8 @@ def test_each_hook_runs_once_in_a_trial_and_is_not_faulted(project):
     assert (report["verdict"], report["jobs"]) == ("passed", 1)
     assert [one["what"] for one in report["reference"]] == ["topic:invoices"]
     words = (project.folder / "log").read_text().split()
-    assert words[1::2] == ["with", "setup", "drive", "teardown"] * 3
-    assert len(set(words[::2])) == 3
+    assert words[1::2] == ["with", "setup", "drive", "teardown"] * (2 + 3)
+    assert len(set(words[::2])) == 2 + 3
 
 
 @pytest.mark.parametrize("hook", ["--setup", "--with", "--drive", "--ready", "--teardown"])

@@ -8,16 +8,10 @@ OUT = ("--at-least-once", "cmd:cat out.txt")
 
 
 @pytest.fixture
-def orders(project):
-    """The options for five orders."""
-    project.write("orders.txt", "".join(f'{{"id": "order-{n}"}}\n' for n in range(1, 6)))
-    return "--input", "orders=orders.txt"
-
-
-@pytest.fixture
 def api(orders):
     """The same with an HTTP server behind a proxy, and a topic for retries."""
-    options = [*orders, *OUT, "--topic", "retry", "--with", "python3 api.py {port:a} {folder}/out.txt"]
+    options = [*orders, *OUT, "--topic", "retry"]
+    options += ["--with", "python3 api.py {port:a} {folder}/out.txt"]
     return [*options, "--proxy", "api=127.0.0.1:{port:a}", "--env", "API={proxy:api}"]
 
 
@@ -42,7 +36,7 @@ def test_a_failover_does_not_expire_a_running_member(project, orders):
 
 def test_a_rebalance_meets_a_full_buffer(project, orders):
     words = [*orders, *OUT, *project.trial("rebalance", "Fetch"), "--", "python3", "buffered.py"]
-    assert project.failure(*words)["targeted"]
+    assert "held it during a rebalance" in project.failure(*words)["explanation"]
     assert project.report("--env", "FIXED=1", *words)["verdict"] == "passed"
 
 

@@ -79,7 +79,9 @@ def test_results_with_times_and_random_ids_are_matched_to_their_input(project):
 def test_a_dead_letter_is_named_and_can_be_accepted(project):
     trial = project.trial("fatal-error", "Produce", topic="invoices")
     words = ["two.yaml", *trial, "--", "python3", "dead_letter.py"]
-    assert "topic:invoices+dead" in project.failure(*words)["fix"]
+    assert "--dead-letters dead" in project.failure(*words)["fix"]
+    query = ["--at-least-once", "cmd:kcat -Ceqb {bootstrap} -t invoices", "--env", "A=1"]
+    assert project.report(*query, "--dead-letters", "dead", *words)["verdict"] == "passed"
     assert project.report("--at-least-once", "topic:invoices+dead", *words)["verdict"] == "passed"
 
 

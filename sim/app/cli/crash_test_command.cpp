@@ -1,4 +1,4 @@
-// crash-test: runs a real program under one fault at a time, and finds one that breaks it.
+// crash-test: runs a real program under faults, and finds one that breaks it.
 
 #include "core/base/shell_word.h"
 #include "sim/app/cli/crash_test_flags.h"
@@ -117,7 +117,7 @@ int crash_test_program(const Common& common, CLI::App& command, CrashTestFlags& 
                 progress.show(0, "running the program without faults");
             else if (progress.is_due() && so_far.duration > options->budget)
                 progress.show(
-                    0, fmt::format("{} trials; finishing the targeted ones", so_far.trials.size()));
+                    0, fmt::format("{} trials; finishing the required ones", so_far.trials.size()));
             else if (progress.is_due())
                 progress.show(std::min(0.99, std::max(so_far.duration / options->budget,
                                                       static_cast<double>(so_far.trials.size()) /

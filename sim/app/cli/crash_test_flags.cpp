@@ -102,6 +102,8 @@ void CrashTestFlags::add_to(CLI::App& command) {
     add_list("--at-least-once", at_least_once,
              "A result that must lose nothing: topic:NAME or cmd:COMMAND");
     add_list("--exactly-once", exactly_once, "A result that must not have duplicates either");
+    add_list("--dead-letters", dead_letters,
+             "A topic whose records count as handled in any result");
     command
         .add_option(
             "--count", counts,
@@ -110,7 +112,7 @@ void CrashTestFlags::add_to(CLI::App& command) {
         ->check(CLI::PositiveNumber);
     command.add_option("--instances", instances, "Copies of the program (default: 1)")
         ->check(CLI::Range(1, 16));
-    command.add_option("--budget", budget, "Real time; targeted trials always run (default: 2min)");
+    command.add_option("--budget", budget, "Real time; required trials always run (default: 2min)");
     command.add_option("--jobs", jobs, "Trials in parallel (default: enough to use all cores)")
         ->check(CLI::Range(1, 256));
     command.add_flag("--keep-going", keeps_going, "Do not stop at the first failure");

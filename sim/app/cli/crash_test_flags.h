@@ -20,7 +20,7 @@ struct CrashTestFlags {
     Texts services, environment, templates, proxies;
     crash_test::HookCommands hooks;
     Texts inputs, records, topics;
-    Texts at_least_once, exactly_once, skips;
+    Texts at_least_once, exactly_once, dead_letters, skips;
     int instances = 1;
     int port = 0;
     std::optional<int> jobs;

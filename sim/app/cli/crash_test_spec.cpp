@@ -191,6 +191,7 @@ std::optional<LoadedScenario> default_scenario(const CrashTestFlags& flags, cons
     std::map<std::string, std::int64_t> partitions;
     for (const crash_test::ResultCheck& check : spec.checks)
         for (const std::string& topic : check.topics()) partitions[topic] = 1;
+    for (const std::string& topic : spec.dead_letters) partitions[topic] = 1;
     for (const auto& [topic, records] : spec.inputs)
         partitions[topic] =
             std::int64_t{1} +
@@ -281,6 +282,12 @@ std::optional<Spec> spec_of(const Common& common, const CrashTestFlags& flags) {
     Spec spec;
     spec.instances = flags.instances;
     spec.language = common.language;
+    spec.dead_letters = flags.dead_letters;
+    for (const std::string& topic : flags.dead_letters)
+        if (!scenario::is_topic_name(topic)) {
+            flags.reject("--dead-letters", topic, "expected the name of a topic");
+            return std::nullopt;
+        }
     if (!add_checks(flags, false, spec) || !add_checks(flags, true, spec) ||
         !read_time(flags, "--settle", flags.settle, spec.settle) ||
         !read_time(flags, "--patience", flags.patience, spec.patience) ||

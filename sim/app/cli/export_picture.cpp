@@ -96,8 +96,9 @@ std::optional<std::string> svg_of(const Recording& recording, const PictureOptio
     const scene::Look look{
         .theme = scene::theme_named(options.theme), .language = options.language, .size = *size};
     const scene::DrawList list = options.view == "timeline" ? timeline_of(camera, *moment, look)
-                                 : options.view == "logs"   ? scene::logs(*moment, look)
-                                                            : stage::draw(*moment, look);
+                                 : options.view == "logs"
+                                     ? scene::logs(*moment, look)
+                                     : stage::draw(*moment, look, {.program = recording.program()});
     return to_svg(list, {.title = recording.scenario().title.in(options.language),
                          .language = options.language});
 }

@@ -37,7 +37,8 @@ Reply explain_run(const Recording& recording, const std::vector<scenario::Scenar
                                 .report = recording.report(),
                                 .scenario = whole,
                                 .variants = variants,
-                                .reruns = reruns ? &*reruns : nullptr},
+                                .reruns = reruns ? &*reruns : nullptr,
+                                .program = recording.program()},
                                {.check = request.value("check", ""),
                                 .record = request.value("record", ""),
                                 .language = language});

@@ -6,10 +6,12 @@
 #include "sim/experiment/explain/harm_text.h"
 #include "sim/experiment/explain/kafka_view.h"
 #include "sim/experiment/explain/narrator.h"
+#include "sim/experiment/explain/program_explanation.h"
 #include "sim/experiment/explain/question.h"
 #include "sim/experiment/explain/titles.h"
 #include "sim/experiment/explain/vacuous_faults.h"
 #include "sim/experiment/rerun/outcome_listener.h"
+#include "sim/judge/view/program_account.h"
 #include "sim/tell/report/account_text.h"
 
 namespace brokerscope::sim {
@@ -214,6 +216,9 @@ private:
 }  // namespace narrative
 
 std::expected<Explanation, std::string> explain(const Explainable& what, const Question& question) {
+    if (what.program != nullptr && question.record.empty() &&
+        (question.check.empty() || question.check == crash_test_check))
+        return explain_program(what, question.language);
     return narrative::Explainer(what, question).answer();
 }
 

@@ -20,6 +20,8 @@
 
 namespace brokerscope::sim {
 
+struct ProgramAccount;
+
 /// One sentence, and the events in which it can be seen.
 struct Sentence {
     std::optional<core::Instant> time;  ///< of the last of its events; none: it speaks of the whole
@@ -164,6 +166,8 @@ struct Explainable {
     std::function<std::optional<Report>(const std::vector<std::string>& settings)> try_out = {};
     /// How to rerun the scenario (`reruns_of`). Null: the explanation rests on the trace alone.
     const cause::Reruns* reruns = nullptr;
+    /// What a crash test has found in this run. It comes before any other harm.
+    const ProgramAccount* program = nullptr;
 };
 
 struct Question {

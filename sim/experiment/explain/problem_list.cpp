@@ -1,6 +1,7 @@
 #include "sim/experiment/explain/problem_list.h"
 
 #include "sim/experiment/explain/harm_text.h"
+#include "sim/experiment/explain/program_explanation.h"
 #include "sim/experiment/explain/question.h"
 #include "sim/experiment/explain/vacuous_faults.h"
 #include "sim/experiment/rerun/contains.h"
@@ -65,6 +66,8 @@ std::vector<ListedProblem> list_problems(const Explainable& what, const std::str
         problems.push_back({.question = {.check = "vacuous", .language = language},
                             .checks = {"vacuous"},
                             .example = idle.front().text});
+    if (what.program != nullptr)
+        problems.insert(problems.begin(), problem_of_program(what, language));
     return problems;
 }
 

@@ -28,6 +28,10 @@ std::vector<std::string> describe_doubts(const SearchResult& result, const Speec
                                        lacking.size(), some_of(lacking)),
             fmt::format("{}", fmt::join(counts, " --count "))));
     }
+    if (result.loses_input_in_parts)
+        doubts.push_back(say.fill(
+            "Without any fault, the program loses input if that arrives in parts: {}.",
+            "没有故障时，如果输入分批到达，程序就会丢失消息：{}。", result.harm_in_parts.back()));
     if (result.lacking_sigterm > 0)
         doubts.push_back(
             say.fill("{} trials of a graceful shutdown were not run, because this system has no "
@@ -47,10 +51,10 @@ std::vector<std::string> describe_doubts(const SearchResult& result, const Speec
             "--skip kill-after:OffsetCommit。",
             core::printable(group)));
     for (const TrialResult& trial : result.trials) {
-        if (trial.status == TrialStatus::not_reached && trial.fault.is_targeted)
+        if (trial.status == TrialStatus::not_reached && trial.fault().is_targeted)
             doubts.push_back(
                 say.fill("Not tested, because the program did not come to the step: {}.",
-                         "没有测试，因为程序没有走到那一步：{}。", describe(trial.fault, say)));
+                         "没有测试，因为程序没有走到那一步：{}。", describe(trial.fault(), say)));
         if (trial.status == TrialStatus::unconfirmed && trial.is_unfinished())
             doubts.push_back(say.fill(
                 "The program still had records to process in {} after this fault: {}. If it "
@@ -77,10 +81,24 @@ std::vector<std::string> describe_limits(const SearchResult& result, const Spec&
                                   "其余 {} 个试验（调大 --budget）",
                                   result.planned - result.trials.size()));
     std::set<FaultKind> untried = result.planned_kinds;
+    std::set<std::pair<FaultKind, std::string>> missed;
     for (const TrialResult& trial : result.trials)
-        if (trial.status != TrialStatus::not_reached) untried.erase(trial.fault.kind);
+        if (trial.status == TrialStatus::not_reached)
+            missed.emplace(trial.fault().kind, trial.fault().step.name);
+    for (const TrialResult& trial : result.trials) {
+        if (trial.status == TrialStatus::not_reached) continue;
+        untried.erase(trial.fault().kind);
+        missed.erase({trial.fault().kind, trial.fault().step.name});
+    }
     for (const FaultKind kind : untried)
         limits.push_back(say.fill("any {}", "任何 {}", name_of(kind)));
+    for (const auto& [kind, step] : missed)
+        if (!untried.contains(kind))
+            limits.push_back(
+                say.fill("{0} at {1}", "{1} 处的 {0}", name_of(kind), core::printable(step)));
+    if (!result.harm_in_parts.empty())
+        limits.push_back(say.fill("input that arrives in parts ({})", "分批到达的输入（{}）",
+                                  result.harm_in_parts.front()));
     for (const auto& [waiver, count] : result.skipped) limits.push_back(waiver + " (--skip)");
     for (const ReferenceResult& one : result.reference) {
         const auto& [check, items] = std::tie(one.check, one.items);
@@ -104,7 +122,6 @@ std::vector<std::string> describe_limits(const SearchResult& result, const Spec&
     limits.emplace_back(say("a crash between two writes that pass no --proxy",
                             "两次不经过 --proxy 的写入之间的宕机"));
     limits.push_back(say.fill("outages over {} s", "超过 {} 秒的中断", spec.outage));
-    limits.emplace_back(say("a broker that stays down", "一直不恢复的 Broker"));
     if (!spec.proxies.empty())
         limits.emplace_back(say("error responses of a dependency, except a 503 over plain HTTP",
                                 "依赖的错误响应（明文 HTTP 的 503 除外）"));

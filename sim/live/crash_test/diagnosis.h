@@ -1,5 +1,5 @@
 #pragma once
-// The likely cause of a failed trial, inferred from the fault, the requests and the results.
+// The likely cause of a failed trial, inferred from how it ended and from the history of a record.
 
 #include "sim/live/crash_test/search.h"
 

@@ -1,6 +1,8 @@
 #pragma once
 // The steps of a program, the faults that can hit it there, and the order in which they are tried.
 
+#include <algorithm>
+#include <array>
 #include <cstdint>
 #include <expected>
 #include <string>
@@ -13,6 +15,12 @@ namespace brokerscope::sim::crash_test {
 inline constexpr std::string_view processing_step = "processing";
 /// A request to a dependency, through a proxy.
 inline constexpr std::string_view proxy_step = "request";
+
+/// The steps at which a program can be in the middle of its work, the most telling first.
+inline constexpr std::array<std::string_view, 9> working_steps{
+    "OffsetCommit", proxy_step,        "Produce",
+    "EndTxn",       "TxnOffsetCommit", processing_step,
+    "Fetch",        "AddOffsetsToTxn", "AddPartitionsToTxn"};
 
 /// A request that changes something, or that fetches records; or one of the two above.
 struct Step {
@@ -29,6 +37,7 @@ struct Step {
     std::string proxy = {};
     std::string service = {};  ///< empty: the main program
 
+    bool is_starting() const { return std::ranges::count(working_steps, role()) == 0; }
     Step kind() const { return {name, topic, 0, proxy, service}; }
     friend auto operator<=>(const Step&, const Step&) = default;
 };
@@ -48,16 +57,29 @@ enum class FaultKind : std::uint8_t {
     error_then_kill,
     outage,
     http_error,
+    broker_down,
 };
+inline constexpr std::size_t fault_kind_count =
+    static_cast<std::size_t>(FaultKind::broker_down) + 1;
 std::string_view name_of(FaultKind kind);
 
 struct Fault {
     FaultKind kind = FaultKind::kill_before;
     Step step;
-    /// Its trial has to run before the program can pass, whatever the budget.
+    /// It exposes a common bug, so the program cannot pass unless it has fired.
     bool is_targeted = false;
-    bool is_acks_all = true;  ///< of the Produce, which decides what errors it can get
+    bool is_acks_all = true;   ///< of the Produce, which decides what errors it can get
+    bool is_required = false;  ///< it is tried whatever the budget
+    /// If the input is written in parts: the one during which it hits, from 1. Its step counts from
+    /// the beginning of that part.
+    int part = 0;
+    int parts = 0;
 };
+bool fits(FaultKind kind, std::string_view step);
+
+/// The faults of one run, in their order. Several need the input in parts, at most one for each.
+using Storm = std::vector<Fault>;
+inline constexpr int parts_max = 10;
 
 /// `--skip FAULT[:STEP]`.
 struct Waiver {
@@ -75,18 +97,12 @@ std::expected<Waiver, std::string> read_waiver(const std::string& text,
 
 /// Such as `kill-after-offsetcommit-1`: fit for a file name.
 std::string name_of(const Fault& fault);
+std::string name_of(const Storm& faults);
 /// The name of Kafka's error that an error fault responds with.
 std::string_view error_of(const Fault& fault);
 
-/// Every fault at each of `steps`. The targeted ones, which expose the most common bugs, come
-/// first. Then each kind of step comes once before any comes again. A commit on a timer may
-/// overtake the processing of its records, so then that is tried before all else. The steps lead to
-/// `items` results.
-std::vector<Fault> plan_faults(const std::vector<Step>& steps, bool commits_on_timer,
-                               std::size_t items);
-
-/// A trial file names only a fault, never a program.
-std::string to_trial_file(const Fault& fault);
-std::expected<Fault, std::string> read_trial_file(std::string_view text);
+/// A trial file names only faults, never a program.
+std::string to_trial_file(const Storm& faults);
+std::expected<Storm, std::string> read_trial_file(std::string_view text);
 
 }  // namespace brokerscope::sim::crash_test

@@ -108,6 +108,24 @@ Items named_by_input(Items items, std::span<const InputRecord> inputs, const std
     return items;
 }
 
+Items without_dead_letters(Items missing, const Items& letters, std::span<const InputRecord> inputs,
+                           const std::string& field) {
+    if (letters.empty()) return missing;
+    std::vector<InputRecord> items;
+    if (field.empty())
+        for (const std::string& item : missing) items.push_back({.record = {.value = item}});
+    const InputIndex index(field.empty() ? std::span<const InputRecord>(items) : inputs,
+                           field.empty() ? "value" : field);
+    std::set<std::size_t> dead;
+    for (const std::string& letter : letters)
+        if (const auto place = index.find(letter)) dead.insert(*place);
+    std::erase_if(missing, [&](const std::string& item) {
+        const auto place = index.find(item);
+        return place && dead.contains(*place);
+    });
+    return missing;
+}
+
 std::vector<InputRecord> without_result(const Items& items, std::span<const InputRecord> inputs,
                                         const std::string& field) {
     std::vector<bool> has_result(inputs.size());

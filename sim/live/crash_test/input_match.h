@@ -20,6 +20,7 @@ struct InputRecord {
     StoredRecord record;
     bool is_fetched = false;
     bool is_committed = false;
+    int part = 0;  ///< see Fault
 };
 
 /// For each item, the place of the one input record whose `field` it contains as a whole word.
@@ -34,6 +35,11 @@ std::string matching_field(const Items& items, std::span<const InputRecord> inpu
 
 /// Each item that has an input record is replaced by that record's `field`.
 Items named_by_input(Items items, std::span<const InputRecord> inputs, const std::string& field);
+
+/// The `missing` items that no dead letter stands for. One does if it names the same input record,
+/// or without a `field`, if it contains the item.
+Items without_dead_letters(Items missing, const Items& letters, std::span<const InputRecord> inputs,
+                           const std::string& field);
 
 /// The input records that no item has come from.
 std::vector<InputRecord> without_result(const Items& items, std::span<const InputRecord> inputs,

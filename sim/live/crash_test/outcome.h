@@ -8,7 +8,6 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -35,11 +34,15 @@ struct Baseline {
     /// From a service's first records to the file, Produce or proxy request that shows their
     /// processing.
     std::map<std::string, Seconds> processing_delays;
+
+    /// So late a first commit is probably automatic: auto.commit.interval.ms is 5 s by default.
+    bool commits_on_timer() const { return commit_delay > 2; }
 };
 
 struct TrialPlan {
-    /// Nothing: this is the run without faults, which finds out the baseline.
-    std::optional<Fault> fault = std::nullopt;
+    /// Without both, this is the run that finds out the baseline.
+    Storm faults = {};
+    int parts = 0;  ///< of the input; 0: all of it is there from the start
     Baseline baseline = {};
     /// These groups start with offsets at the beginning of the input.
     std::set<std::string> rewound_groups = {};
@@ -80,19 +83,50 @@ struct Moment {
     std::string service = {};
 };
 
+/// What a record's history is made of.
+struct Happening {
+    enum class Kind : std::uint8_t {
+        start,
+        end,
+        fault,
+        join,
+        position,  ///< a process first asks for `partition`, at `from`
+        fetch,     ///< it may get the records from `from` to before `to`
+        send,      ///< a Produce, or a request to a dependency
+        offsets_in_transaction,
+        commit,  ///< has taken effect, with the offset `to`
+        deduplicated,
+    };
+    enum class Fate : std::uint8_t { served, rejected, unanswered, cut_off };
+
+    Kind kind = Kind::start;
+    std::int64_t time_ns = 0;  ///< in the recording
+    int life = 0;              ///< of the process, from 1; 0: the cluster
+    std::string text = {};
+    core::TopicPartition partition = {};
+    std::int64_t from = 0, to = 0;
+    Items contents = {};  ///< of a send
+    Fate fate = Fate::served;
+
+    bool has_arrived() const { return fate == Fate::served || fate == Fate::unanswered; }
+};
+
 struct Outcome {
     Ending ending = Ending::defect;
     std::string detail;  ///< on the ending, in the user's language
-    bool is_injected = false;
-    bool is_acks_all = true;  ///< see Fault
+    Storm fired;
+    int steps_like_fault = 0;   ///< of the kind that its last fault was for
+    bool is_cut_short = false;  ///< a part of the input could not be written
+    bool is_acks_all = true;    ///< of its latest Produce
+    bool is_idempotent = false;
     bool has_committed_all = false;
-    /// If not, an early commit cannot be the cause of a loss.
-    bool had_committed_at_fault = false;
     bool has_jumped_ahead = false;  ///< a restarted consumer skipped a late topic
     bool has_backlog = false;       ///< input that it commits without faults is not committed
     bool has_exited = false;        ///< by itself, at least once
-    bool needed_restart = false;  ///< it stopped working after a fatal error of its client library
+    /// The parts in which it stopped working after a fatal error of its client library.
+    std::set<int> restarts;
     std::map<std::string, Items> results;  ///< by `ResultCheck::what`
+    Items dead_letters;
     std::vector<InputRecord> inputs;
     std::set<std::string> written_topics;
     /// It writes and reads them, as for retries, and has not committed all of their records.
@@ -110,6 +144,7 @@ struct Outcome {
     std::vector<Step> steps;
     Baseline baseline;
     std::vector<Moment> timeline;
+    std::vector<Happening> history;  ///< in the order of time
     // What the checks of the simulator found.
     std::int64_t lost_acked = 0;
     bool has_lost_acked_results = false;  ///< some of those were in a checked topic

@@ -182,6 +182,15 @@ std::string describe_surroundings(const Outcome& outcome, const Spec& spec, bool
         text += say.fill("\n--proxy {} cannot connect to {}: {}.", "\n--proxy {} 无法连接 {}：{}。",
                          name, core::printable(spec.proxies.at(name)), error);
 
+    const std::string& setup = spec.hooks.setup;
+    if (!setup.empty() && spec.cwd.empty() && !setup.contains("{folder}") &&
+        !setup.contains("BROKERSCOPE_TRIAL"))
+        text +=
+            say("\n--setup runs in the project, but the program and the queries run in the "
+                "trial's folder. To prepare files for them, start it with: cd {folder} &&",
+                "\n--setup 在项目目录里运行，而程序和查询在试验目录里运行。要为它们准备文件，请以 "
+                "cd {folder} && 开头。");
+
     ASSERT(spec.command.size() == spec.typed_command.size());
     // A word with a dot or a slash was most likely meant as a path.
     for (std::size_t i = 1; i < spec.command.size() && !is_as_typed; ++i)

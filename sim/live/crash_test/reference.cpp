@@ -215,9 +215,12 @@ private:
         if (!field.empty())
             for (const InputRecord& input : without_result(firsts, first.inputs, field))
                 result.inputs_without_result.push_back(item_of(input.record, field));
+        result.inputs_without_result = without_dead_letters(
+            result.inputs_without_result, first.dead_letters, first.inputs, field);
+        const std::size_t handled =
+            result.items.size() - result.preexisting + first.dead_letters.size();
         result.is_short =
-            !count && (result.items.size() - result.preexisting < first.inputs.size() ||
-                       !result.inputs_without_result.empty());
+            !count && (handled < first.inputs.size() || !result.inputs_without_result.empty());
         return result;
     }
 

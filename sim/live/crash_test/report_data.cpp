@@ -1,5 +1,6 @@
 // The reports for programs: JSON and JUnit XML.
 
+#include "sim/live/crash_test/account.h"
 #include "sim/live/crash_test/coverage.h"
 #include "sim/live/crash_test/diagnosis.h"
 #include "sim/live/crash_test/report.h"
@@ -36,26 +37,29 @@ Json json_of(const ResultCheck& check) {
 
 Json json_of(const TrialResult& trial, const ReportContext& context) {
     const Speech say(context.spec.language);
-    const Step& step = trial.fault.step;
-    Json json{{"name", name_of(trial.fault)},
+    const Step& step = trial.fault().step;
+    Json json{{"name", name_of(trial.faults)},
               {"status", status_names[static_cast<std::size_t>(trial.status)]},
-              {"fault", name_of(trial.fault.kind)},
+              {"fault", name_of(trial.fault().kind)},
               {"step", step.name},
               {"topic", step.topic.empty() ? Json() : Json(step.topic)},
               {"proxy", step.proxy.empty() ? Json() : Json(step.proxy)},
               {"service", step.service.empty() ? Json() : Json(step.service)},
               {"nth", step.nth},
-              {"targeted", trial.fault.is_targeted},
-              {"description", describe(trial.fault, say)},
+              {"targeted", trial.fault().is_targeted},
+              {"required", trial.fault().is_required},
+              {"part", trial.fault().parts == 0 ? Json() : Json(trial.fault().part)},
+              {"faults", trial.faults.size()},
+              {"description", describe(trial, say)},
               {"runs", trial.runs},
-              {"needed_restart", trial.outcome.needed_restart},
+              {"needed_restart", trial.needed_restart()},
               {"seconds", rounded(trial.duration)}};
     if (!trial.folder.empty()) json["folder"] = trial.folder;
     if (trial.status != TrialStatus::failed && trial.status != TrialStatus::unconfirmed)
         return json;
     json["caught_up"] =
         trial.outcome.ending == Ending::caught_up || trial.outcome.ending == Ending::query_failed;
-    json["injected"] = trial.outcome.is_injected;
+    json["injected"] = trial.is_injected();
     json["stalled"] = trial.is_stall();
     json["harm"] = describe_harm(trial, say);
     json["differences"] = Json::array();
@@ -68,6 +72,9 @@ Json json_of(const TrialResult& trial, const ReportContext& context) {
     const Diagnosis diagnosis = diagnose(trial, context.spec);
     json["explanation"] = diagnosis.why;
     json["fix"] = diagnosis.fix;
+    json["history"] = Json::array();
+    for (const ProgramAccount::Step& one : story_of(trial, context.spec))
+        json["history"].push_back(one.text);
     json["timeline"] = Json::array();
     for (const Moment& moment : trial.outcome.timeline)
         json["timeline"].push_back({{"seconds", rounded(moment.at)},
@@ -132,6 +139,7 @@ std::string to_json(const SearchResult& result, const ReportContext& context) {
               {"not_covered", describe_limits(result, context.spec)},
               {"skipped", result.skipped},
               {"planned", result.planned},
+              {"storms", result.storms},
               {"jobs", result.jobs},
               {"seconds", rounded(result.duration)},
               {"interrupted", result.is_interrupted},
@@ -147,7 +155,7 @@ std::string to_junit(const SearchResult& result, const ReportContext& context) {
     const Speech say(context.spec.language);
     JunitSuite suite(context.spec);
     for (const TrialResult& trial : result.trials) {
-        const std::string name = name_of(trial.fault);
+        const std::string name = name_of(trial.faults);
         if (trial.status == TrialStatus::passed) {
             suite.add(name, trial.duration);
         } else if (trial.status == TrialStatus::not_reached) {

@@ -1,6 +1,7 @@
 // The report that a person reads on a terminal.
 
 #include "core/base/printable.h"
+#include "sim/live/crash_test/account.h"
 #include "sim/live/crash_test/coverage.h"
 #include "sim/live/crash_test/diagnosis.h"
 #include "sim/live/crash_test/problems.h"
@@ -85,17 +86,23 @@ std::string trials_of(const SearchResult& result, const ReportContext& context, 
         }
     }
     for (const TrialResult& trial : result.trials)
-        if (trial.status == TrialStatus::passed && trial.outcome.needed_restart)
+        if (trial.status == TrialStatus::passed && trial.needed_restart())
             lines +=
-                say.fill("note: when {}, the program stops working until it is restarted\n",
-                         "注意：{} 时，程序会停止工作，直到被重启\n", describe(trial.fault, say));
+                say.fill("note: when {}, the program stops working until it is restarted{}\n",
+                         "注意：{} 时，程序会停止工作，直到被重启{}\n", describe(trial, say),
+                         trial.fault().kind != FaultKind::retriable_error
+                             ? ""
+                             : say(". librdkafka also stalls like this on Apache Kafka, when the "
+                                   "coordinator moves at that moment",
+                                   "。在 Apache Kafka 上，如果协调者恰好在此时迁移，librdkafka "
+                                   "也会这样停滞"));
     return lines.empty() ? full : full + "\n" + lines;
 }
 
 std::string summary_of(const SearchResult& result, const Spec& spec, const Speech& say) {
     std::map<FaultKind, int> kinds;
     for (const TrialResult& trial : result.trials)
-        if (trial.status != TrialStatus::not_reached) ++kinds[trial.fault.kind];
+        if (trial.status != TrialStatus::not_reached) ++kinds[trial.fault().kind];
     std::vector<std::string> counts;
     counts.reserve(kinds.size());
     for (const auto& [kind, count] : kinds)
@@ -104,6 +111,13 @@ std::string summary_of(const SearchResult& result, const Spec& spec, const Speec
                                 "用 {2:.0f} 秒运行了 {1} 个试验中的 {0} 个，每次 {3} 个",
                                 result.trials.size(), result.planned, result.duration, result.jobs);
     text += counts.empty() ? "\n" : fmt::format(": {}\n", fmt::join(counts, ", "));
+    if (result.storms > 0)
+        text += say.fill(
+            "{} of them shared {} runs, with the input in parts.\n",
+            "其中 {} 个共用了 {} 次运行，输入分批写入。\n",
+            std::ranges::count_if(result.trials,
+                                  [](const TrialResult& one) { return one.fault().parts > 0; }),
+            result.storms);
     if (const std::size_t missed = result.count(TrialStatus::not_reached); missed > 0)
         text += say.fill(
             "In {} of them, the program did not come to the step, so there was no fault.\n",
@@ -142,6 +156,12 @@ std::string to_text(const TrialResult& trial, const ReportContext& context) {
                                         "  {} 次运行中只失败了 1 次。\n", trial.runs);
     text += fmt::format("\n  {}\n{}", say("What the program did", "程序做了什么"),
                         timeline_of(trial, context, say));
+    const std::vector<ProgramAccount::Step> story = story_of(trial, context.spec);
+    if (trial.record && story.size() > 1) {
+        text += say.fill("\n  What happened to {}\n", "\n  {} 经历了什么\n",
+                         some_of({trial.record->name}));
+        for (const ProgramAccount::Step& step : story) text += fmt::format("    {}\n", step.text);
+    }
     const Diagnosis diagnosis = diagnose(trial, context.spec);
     text += say.fill("\n  Likely cause: {}\n  Fix: {}\n", "\n  可能的原因：{}\n  修复：{}\n",
                      diagnosis.why, diagnosis.fix);

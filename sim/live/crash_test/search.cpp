@@ -1,9 +1,12 @@
 #include "sim/live/crash_test/search.h"
 
-#include "sim/live/crash_test/frameworks.h"
+#include "sim/live/crash_test/account.h"
+#include "sim/live/crash_test/fault_plan.h"
 #include "sim/live/crash_test/problems.h"
 #include "sim/live/crash_test/reference.h"
+#include "sim/live/crash_test/storms.h"
 #include "sim/live/crash_test/trial_folders.h"
+#include "sim/live/crash_test/trial_judge.h"
 #include "sim/live/crash_test/trial_pool.h"
 #include "sim/live/crash_test/wording.h"
 
@@ -21,8 +24,7 @@ constexpr Seconds trial_limit = 30;
 constexpr int jobs_per_core_max = 6;
 /// For a targeted trial whose step does not come, and for a saved one that passes.
 constexpr int attempts_max = 3;
-/// A later first commit is probably automatic: auto.commit.interval.ms is 5 s by default.
-constexpr Seconds prompt_commit_max = 2;
+constexpr std::ptrdiff_t first_trials = 8;
 
 /// Programs mostly wait for their own timers, so a core can serve several.
 int jobs_for(const Reference& reference, const SearchOptions& options) {
@@ -41,34 +43,33 @@ int runs_max(const TrialResult& trial) {
     return trial.is_stall() ? 2 : 3;
 }
 
+/// The one that met the harmed record, or else the last.
+Fault likeliest_fault(const TrialResult& storm) {
+    const int part = storm.record && storm.record->input ? storm.record->input->part : 0;
+    const auto fault = std::ranges::find(storm.faults, part, &Fault::part);
+    return fault != storm.faults.end() ? *fault : storm.fault();
+}
+
 class Search {
 public:
     Search(const Spec& spec, const SearchOptions& options, Reference reference, TrialPool& pool)
         : spec_(spec), options_(options), reference_(std::move(reference)), pool_(pool) {
-        const bool commits_on_timer = reference_.plan.baseline.commit_delay > prompt_commit_max;
-        faults_ = options.only ? std::vector{*options.only}
-                               : plan_faults(reference_.outcome.steps, commits_on_timer,
-                                             reference_.results.front().items.size());
+        TrialPlan& plan = reference_.plan;
+        plan.share_groups = reference_.outcome.share_groups;
         result_.is_single_trial = options.only.has_value();
-        result_.mirrors_project = reference_.plan.mirrors_project && !spec.needs_project;
-        std::erase_if(faults_, [&](const Fault& one) {
-            return !options.only && one.kind == FaultKind::http_error &&
-                   !reference_.plan.baseline.http_proxies.contains(one.step.proxy);
-        });
-        if (!options.only) apply_waivers();
-        if (!platform::abilities().has_sigterm)
-            result_.lacking_sigterm = std::erase_if(
-                faults_, [](const Fault& one) { return one.kind == FaultKind::terminate; });
+        result_.mirrors_project = plan.mirrors_project && !spec.needs_project;
         result_.reference = reference_.results;
         result_.steps = reference_.outcome.steps.size();
         result_.inputs = reference_.outcome.inputs.size();
-        result_.planned = faults_.size();
-        for (const Fault& fault : faults_) result_.planned_kinds.insert(fault.kind);
         if (std::ranges::count(reference_.outcome.steps, "Produce", &Step::name) == 0)
             for (const ReferenceResult& one : reference_.results)
                 std::ranges::copy(one.check.topics(), std::back_inserter(result_.untested_topics));
-        result_.rewound_groups = reference_.plan.rewound_groups;
+        result_.rewound_groups = plan.rewound_groups;
         result_.jobs = jobs_for(reference_, options);
+        // Without offsets, a restarted group may skip what has arrived meanwhile, as only a new one
+        // would.
+        if (spec_.has_live_input()) plan.rewound_groups = reference_.outcome.groups;
+        make_plan();
     }
 
     std::expected<SearchResult, Problem> run(
@@ -81,16 +82,17 @@ public:
             if (pool_.running() == 0) break;
             auto finished = pool_.next();
             if (!finished) continue;
-            const Outcome& outcome = finished->outcome;
-            if (outcome.ending >= Ending::hook_failed) {
-                Problem problem = problem_of(outcome, "", spec_);
-                problem.message +=
-                    Speech(spec_.language)
-                        .fill("\nThis was in the trial {}.", "\n这发生在试验 {} 中。",
-                              name_of(faults_[finished->tag]));
+            const Storm& faults = entries_[finished->tag].running;
+            if (finished->outcome.ending >= Ending::hook_failed) {
+                Problem problem = problem_of(finished->outcome, "", spec_);
+                if (!faults.empty())
+                    problem.message += Speech(spec_.language)
+                                           .fill("\nThis was in the trial {}.",
+                                                 "\n这发生在试验 {} 中。", name_of(faults));
                 return std::unexpected(problem);
             }
-            take(*std::move(finished));
+            take(finished->tag, judge_trial(*finished, faults, reference_, spec_),
+                 finished->folder);
         }
         pool_.cancel();
         if (result_.verdict() != SearchVerdict::failed)
@@ -99,17 +101,62 @@ public:
     }
 
 private:
+    /// A trial or a storm that has been started. Without faults, it tries the input in parts.
+    struct Entry : DealtStorm {
+        Storm running = {};
+        int attempts = 0;
+        bool is_trying_fewer = false;
+        std::deque<Storm> fewer = {};  ///< still to be tried
+        bool is_confirmed = false;     ///< with these faults, or with more
+    };
     /// A trial that has failed, and its folder.
     struct Suspect {
         TrialResult trial;
         std::string folder;
     };
 
-    void apply_waivers() {
+    void make_plan() {
+        const Baseline& baseline = reference_.plan.baseline;
+        std::vector<Fault> faults = options_.only.value_or(Storm{});
+        if (!options_.only) {
+            faults = plan_faults(reference_.outcome.steps,
+                                 {baseline.commits_on_timer(),
+                                  reference_.results.front().items.size(), spec_.instances > 1});
+            std::erase_if(faults, [&](const Fault& one) {
+                return one.kind == FaultKind::http_error &&
+                       !baseline.http_proxies.contains(one.step.proxy);
+            });
+            apply_waivers(faults);
+        }
+        if (!platform::abilities().has_sigterm)
+            result_.lacking_sigterm = std::erase_if(
+                faults, [](const Fault& one) { return one.kind == FaultKind::terminate; });
+        for (const Fault& fault : faults) result_.planned_kinds.insert(fault.kind);
+        result_.planned = faults.size();
+        if (options_.only) {
+            result_.planned = 1;
+            if (!faults.empty()) required_.push_back({faults});
+            return;
+        }
+        parts_ = parts_for(spec_, reference_.plan);
+        for (const Fault& fault : faults) {
+            if (!fault.is_required)
+                optional_.push_back({{fault}});
+            else if (parts_ == 0 || fault.is_targeted || needs_whole_input(fault))
+                required_.push_back({{fault}});
+            else
+                for_storms_.push_back(fault);
+        }
+        // After the trials that find most bugs, but early enough that no job waits for it.
+        const auto place = std::min<std::ptrdiff_t>(std::ssize(required_), first_trials);
+        if (!for_storms_.empty()) required_.emplace(required_.begin() + place);
+    }
+
+    void apply_waivers(std::vector<Fault>& faults) {
         result_.silent_groups = reference_.outcome.silent_groups;
         for (const Waiver& waiver : options_.waivers) {
             result_.skipped[waiver.text] +=
-                std::erase_if(faults_, [&](const Fault& one) { return waiver.covers(one); });
+                std::erase_if(faults, [&](const Fault& one) { return waiver.covers(one); });
             if (waiver.covers({FaultKind::kill_after, {"OffsetCommit"}}))
                 result_.silent_groups.clear();
         }
@@ -122,16 +169,18 @@ private:
     }
 
     void start(std::size_t index, bool is_patient) {
+        Entry& entry = entries_[index];
+        entry.is_trying_fewer = !entry.fewer.empty();
+        entry.running = entry.is_trying_fewer ? entry.fewer.front() : entry.faults;
+        if (entry.is_trying_fewer) entry.fewer.pop_front();
         TrialPlan plan = reference_.plan;
-        plan.fault = faults_[index];
-        plan.is_patient = is_patient;
-        plan.time_limit =
-            (trial_limit + 2 * spec_.patience + 5 * plan.baseline.duration) * (is_patient ? 2 : 1);
-        if (faults_[index].kind == FaultKind::outage) plan.time_limit += 3 * spec_.outage;
-        // Without offsets, a restarted group may skip what has arrived meanwhile, as only a new one
-        // would.
-        plan.share_groups = reference_.outcome.share_groups;
-        if (spec_.has_live_input()) plan.rewound_groups = reference_.outcome.groups;
+        plan.faults = entry.running;
+        plan.parts = plan.faults.empty() ? parts_ : plan.faults.front().parts;
+        plan.is_patient = is_patient && !entry.is_trying_fewer;
+        plan.time_limit = (trial_limit + 2 * spec_.patience + 5 * plan.baseline.duration) *
+                          (plan.is_patient ? 2 : 1);
+        if (std::ranges::count(plan.faults, FaultKind::outage, &Fault::kind) > 0)
+            plan.time_limit += 3 * spec_.outage;
         pool_.start(std::move(plan), index);
     }
 
@@ -144,86 +193,80 @@ private:
                                         ? !suspects_.at(repeats_.front()).trial.has_surplus()
                                         : !options_.only);
         if (!options_.keeps_going && (first_failure_ || !suspects_.empty())) return;
+        // The budget does not limit the required trials, or a busy machine would miss a failure.
         const bool has_time = result_.duration + reference_.outcome.duration < options_.budget;
-        // The budget does not limit the targeted trials, or a busy machine would miss a failure.
-        while (has_room() && next_ < faults_.size() && (has_time || faults_[next_].is_targeted))
-            start(next_++, false);
-    }
-
-    void add_difference(TrialResult& trial, const ReferenceResult& expected,
-                        const Outcome& outcome) const {
-        constexpr std::size_t inputs_shown = 3;
-        const auto found = outcome.results.find(expected.check.what);
-        if (found == outcome.results.end()) return;
-        const std::string& field = expected.input_field;
-        Difference one =
-            compare(expected.check, expected.items,
-                    expected.is_by_input ? named_by_input(found->second, outcome.inputs, field)
-                                         : found->second);
-        if (one.is_empty()) return;
-        if (!field.empty() && trial.lost_inputs.empty()) {
-            const std::vector<InputRecord> rest =
-                without_result(found->second, outcome.inputs, field);
-            for (const auto place : inputs_of(one.missing, rest, field))
-                if (place && trial.lost_inputs.size() < inputs_shown)
-                    trial.lost_inputs.push_back(
-                        describe(rest[*place], field, Speech(spec_.language)));
+        while (has_room() && (!required_.empty() || (has_time && !optional_.empty()))) {
+            std::deque<DealtStorm>& queue = required_.empty() ? optional_ : required_;
+            entries_.push_back({std::move(queue.front())});
+            queue.pop_front();
+            start(entries_.size() - 1, false);
         }
-        trial.differences.push_back(std::move(one));
     }
 
-    void take(FinishedTrial finished) {
-        const std::size_t index = finished.tag;
-        TrialResult trial{
-            .fault = faults_[index], .runs = 1, .duration = finished.outcome.duration};
-        trial.fault.is_acks_all = finished.outcome.is_acks_all;
-        for (const ReferenceResult& expected : reference_.results)
-            add_difference(trial, expected, finished.outcome);
-        // A program that has repeated its work by chance has still been told a falsehood.
-        const bool has_failed = finished.outcome.ending != Ending::caught_up ||
-                                !trial.differences.empty() ||
-                                finished.outcome.has_lost_acked_results;
-        const bool is_injected = finished.outcome.is_injected;
+    void take(std::size_t index, TrialResult trial, const std::string& folder) {
+        Entry& entry = entries_[index];
+        const bool has_failed = trial.status == TrialStatus::failed && !trial.outcome.is_cut_short;
+        if (trial.outcome.is_cut_short) trial.outcome.fired.clear();
+        if (entry.faults.empty()) {
+            plan_storms(trial);
+        } else if (has_failed && (trial.is_injected() || !entry.is_trying_fewer)) {
+            return take_failure(index, std::move(trial), folder);
+        } else if (entry.is_trying_fewer) {
+            go_on_with(index);
+        } else if (suspects_.contains(index)) {
+            take_repetition(index, trial.is_injected());
+        } else if (!entry.singles.empty()) {
+            take_storm(index, trial);
+        } else {
+            take_single(index, std::move(trial), folder);
+        }
+        remove_folder(folder);
+    }
+
+    /// Storms would blame their faults for whatever else the input in parts changes.
+    void plan_storms(const TrialResult& calm) {
+        if (calm.status == TrialStatus::passed) {
+            std::ranges::move(deal_storms(for_storms_, parts_), std::back_inserter(required_));
+            return;
+        }
+        for (const Fault& fault : for_storms_) required_.push_back({{fault}});
+        if (calm.outcome.is_cut_short) return;
+        result_.harm_in_parts = describe_harm(calm, Speech(spec_.language));
+        result_.loses_input_in_parts = !calm.is_stall() && !calm.lost_inputs.empty();
+    }
+
+    void take_failure(std::size_t index, TrialResult trial, const std::string& folder) {
+        Entry& entry = entries_[index];
         const auto known = suspects_.find(index);
-        if (has_failed) {
-            const bool is_repeat = known != suspects_.end();
-            if (is_repeat) {
-                trial.runs += known->second.trial.runs;
-                remove_folder(known->second.folder);
-            }
-            finished.outcome.results.clear();
-            finished.outcome.inputs.clear();
-            for (const auto& [topic, count] : finished.outcome.unchecked_records)
-                if (count > 0 && !reference_.outcome.written_topics.contains(topic) &&
-                    std::ranges::count(reference_.plan.baseline.inputs, topic,
-                                       &core::TopicPartition::topic) == 0)
-                    trial.detours[topic] = count;
-            trial.framework = find_framework(spec_, finished.outcome, finished.folder);
-            trial.outcome = std::move(finished.outcome);
-            trial.output = last_output(finished.folder);
-            const auto status =
-                trial.is_unfinished() ? TrialStatus::unconfirmed : TrialStatus::failed;
-            suspects_[index] = {std::move(trial), std::move(finished.folder)};
-            return is_repeat ? close(index, status) : repeats_.push_back(index);
+        const bool is_repeat = known != suspects_.end() && !entry.is_trying_fewer;
+        if (is_repeat) trial.runs += known->second.trial.runs;
+        if (known != suspects_.end()) remove_folder(known->second.folder);
+        // Nobody knows which faults of a failed storm would have passed.
+        for (const Fault& single : std::exchange(entry.singles, {}))
+            required_.push_back({{single}});
+        if (trial.is_injected() && !options_.only) entry.faults = trial.faults;
+        entry.is_confirmed = is_repeat || (entry.is_confirmed && entry.faults.size() > 1);
+        entry.fewer.clear();
+        if (entry.faults.size() > 1 && !options_.only && trial.is_injected()) {
+            if (entry.is_confirmed)
+                std::ranges::move(smaller_storms(entry.faults), std::back_inserter(entry.fewer));
+            else
+                entry.fewer = {{likeliest_fault(trial)}};
         }
-        const bool is_first = known == suspects_.end();
-        // A saved failure may need luck, so it does not pass at the first attempt.
-        if (is_first && options_.only && is_injected && ++attempts_[index] < attempts_max) {
-            remove_folder(finished.folder);
+        suspects_[index] = {std::move(trial), folder};
+        go_on_with(index);
+    }
+
+    void go_on_with(std::size_t index) {
+        if (!entries_[index].is_confirmed || !entries_[index].fewer.empty())
             return repeats_.push_back(index);
-        }
-        if (is_first && options_.only) trial.runs = std::max(attempts_[index], 1);
-        if (is_first && options_.only) trial.folder = keep(finished.folder, trial.fault, true);
-        remove_folder(finished.folder);
-        if (is_first) {
-            if (!is_injected && trial.fault.is_targeted && !options_.only &&
-                ++attempts_[index] < attempts_max)
-                return repeats_.push_back(index);
-            trial.outcome.needed_restart = finished.outcome.needed_restart;
-            trial.status = is_injected ? TrialStatus::passed : TrialStatus::not_reached;
-            return add(index, std::move(trial));
-        }
-        TrialResult& earlier = known->second.trial;
+        close(index, suspects_.at(index).trial.is_unfinished() ? TrialStatus::unconfirmed
+                                                               : TrialStatus::failed);
+    }
+
+    /// It has passed, after it had failed.
+    void take_repetition(std::size_t index, bool is_injected) {
+        TrialResult& earlier = suspects_.at(index).trial;
         if (++earlier.runs < runs_max(earlier)) return repeats_.push_back(index);
         const bool was_only_late = !earlier.has_surplus() &&
                                    !earlier.outcome.has_lost_acked_results &&
@@ -231,11 +274,52 @@ private:
         close(index, was_only_late && is_injected ? TrialStatus::passed : TrialStatus::unconfirmed);
     }
 
+    void take_storm(std::size_t index, const TrialResult& storm) {
+        const Storm& fired = storm.outcome.fired;
+        result_.storms += fired.empty() ? 0U : 1U;
+        for (std::size_t i = 0; i < entries_[index].faults.size(); ++i) {
+            const auto fault =
+                std::ranges::find(fired, entries_[index].faults[i].part, &Fault::part);
+            if (fault == fired.end()) {
+                required_.push_back({{entries_[index].singles[i]}});
+                continue;
+            }
+            TrialResult trial{.faults = {*fault},
+                              .runs = 1,
+                              .duration = storm.duration / static_cast<double>(fired.size())};
+            trial.outcome.restarts = storm.outcome.restarts;
+            add(index, std::move(trial));
+        }
+    }
+
+    void take_single(std::size_t index, TrialResult trial, const std::string& folder) {
+        Entry& entry = entries_[index];
+        const bool is_injected = trial.outcome.fired.size() == entry.faults.size();
+        // The number of batches and commits varies, so a late step may have to be an earlier one.
+        const bool is_too_late = !options_.only && !is_injected && trial.fault().is_required &&
+                                 trial.outcome.steps_like_fault > 0;
+        if (is_too_late) {
+            int& nth = entry.faults.front().step.nth;
+            nth = std::max(1, std::min(nth, trial.outcome.steps_like_fault) - entry.attempts);
+        }
+        // A saved failure may need luck, so it does not pass at the first attempt.
+        const bool is_worth_more = options_.only
+                                       ? is_injected
+                                       : is_too_late || (!is_injected && trial.fault().is_targeted);
+        if (is_worth_more && ++entry.attempts < attempts_max) return repeats_.push_back(index);
+        if (options_.only) {
+            trial.runs = std::max(entry.attempts, 1);
+            trial.folder = keep(folder, entry.faults, true);
+        }
+        trial.status = is_injected ? TrialStatus::passed : TrialStatus::not_reached;
+        add(index, std::move(trial));
+    }
+
     /// A trial that does not fit into `out` is not lost: it stays among the temporary files.
-    std::string keep(const std::string& folder, const Fault& fault, bool has_passed = false) {
+    std::string keep(const std::string& folder, const Storm& faults, bool has_passed = false) {
         const auto keep_in = [&](const std::string& out) {
             if (out.empty()) return std::string();
-            const auto kept = keep_trial(folder, fault, out, has_passed);
+            const auto kept = keep_trial(folder, faults, out, has_passed);
             if (!kept) result_.write_errors.push_back(kept.error());
             return kept.value_or("");
         };
@@ -248,11 +332,17 @@ private:
         auto [trial, folder] = std::move(suspects_.at(index));
         suspects_.erase(index);
         trial.status = status;
-        if (status != TrialStatus::passed) trial.folder = keep(folder, trial.fault);
+        if (status != TrialStatus::passed) {
+            if (const auto added = add_account(folder, trial, spec_); !added)
+                result_.write_errors.push_back(added.error());
+            trial.folder = keep(folder, trial.faults);
+        }
         remove_folder(folder);
         if (status == TrialStatus::failed)
             first_failure_ = std::min(first_failure_.value_or(index), index);
-        add(index, std::move(trial));
+        // The faults of a storm that has not really failed run again, one by one.
+        if (status != TrialStatus::passed || options_.only || trial.fault().parts == 0)
+            add(index, std::move(trial));
     }
 
     void add(std::size_t index, TrialResult trial) {
@@ -264,17 +354,18 @@ private:
 
     const Spec& spec_;
     const SearchOptions& options_;
-    const Reference reference_;
+    Reference reference_;
     TrialPool& pool_;
     std::string temporary_out_;
-    std::vector<Fault> faults_;
-    std::size_t next_ = 0;
+    int parts_ = 0;
+    std::deque<DealtStorm> required_, optional_;
+    std::vector<Fault> for_storms_;
+    std::deque<Entry> entries_;
     std::map<std::size_t, Suspect> suspects_;
     std::deque<std::size_t> repeats_;
-    std::map<std::size_t, int> attempts_;
     std::optional<std::size_t> first_failure_;
     SearchResult result_;
-    std::vector<std::size_t> indexes_;  ///< in the plan, of `result_.trials`
+    std::vector<std::size_t> indexes_;  ///< in `entries_`, of `result_.trials`
 };
 
 std::expected<SearchResult, Problem> search_in(
@@ -290,6 +381,10 @@ std::expected<SearchResult, Problem> search_in(
     });
     if (nothing.is_interrupted) return nothing;
     if (!reference) return std::unexpected(reference.error());
+    if (options.only && options.only->front().parts > 0 && spec.inputs.empty())
+        return std::unexpected(Problem{std::string(Speech(spec.language)(
+            "this trial writes the input in parts, so it needs --input or --records",
+            "这个试验要分批写入输入，所以需要 --input 或 --records"))});
     spec.has_default_checks = spec.checks.empty();
     spec.checks.clear();
     for (const ReferenceResult& result : reference->results) spec.checks.push_back(result.check);
@@ -314,11 +409,12 @@ SearchVerdict SearchResult::verdict() const {
     if (is_interrupted) return SearchVerdict::incomplete;
     const bool has_doubt = std::ranges::any_of(trials, [](const TrialResult& trial) {
         return (trial.status == TrialStatus::unconfirmed &&
-                (trial.has_lasting_difference() || trial.fault.is_targeted ||
+                (trial.has_lasting_difference() || trial.fault().is_targeted ||
                  trial.is_unfinished() || trial.outcome.has_lost_acked_results)) ||
-               (trial.status == TrialStatus::not_reached && trial.fault.is_targeted);
+               (trial.status == TrialStatus::not_reached && trial.fault().is_targeted);
     });
-    return has_doubt || std::ranges::any_of(reference, &ReferenceResult::is_short) ||
+    return has_doubt || loses_input_in_parts ||
+                   std::ranges::any_of(reference, &ReferenceResult::is_short) ||
                    lacking_sigterm > 0 || !untested_topics.empty() || !silent_groups.empty() ||
                    count(TrialStatus::passed) == 0
                ? SearchVerdict::inconclusive

@@ -1,9 +1,11 @@
 #pragma once
-// The crash test as a whole: two runs without faults, then one trial for each planned fault, and
-// repetitions of those that fail.
+// The crash test as a whole: two runs without faults, then the planned faults, alone or in storms,
+// and repetitions of those that fail.
 
+#include "sim/judge/view/program_account.h"
 #include "sim/live/crash_test/difference.h"
 #include "sim/live/crash_test/outcome.h"
+#include "sim/live/crash_test/record_history.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -21,7 +23,7 @@ struct SearchOptions {
     int cores = 1;
     /// Nothing: as many as keep the cores busy, by what the run without faults has used.
     std::optional<int> jobs = std::nullopt;
-    std::optional<Fault> only = std::nullopt;
+    std::optional<Storm> only = std::nullopt;
     /// How many items the results must have without faults: one number for all, or one for each.
     std::vector<std::size_t> counts = {};
     bool keeps_going = false;
@@ -38,11 +40,11 @@ enum class TrialStatus : std::uint8_t {
 };
 
 struct TrialResult {
-    Fault fault;
+    Storm faults;  ///< several only if it has failed, and has not failed with fewer
     TrialStatus status = TrialStatus::passed;
     int runs = 0;
     Seconds duration = 0;
-    // Of the last run that failed, but for `outcome.needed_restart`.
+    // Of the last run that failed, but for `needed_restart`.
     Outcome outcome = {};
     std::vector<Difference> differences = {};
     std::string output = {};  ///< the program's last lines
@@ -52,7 +54,12 @@ struct TrialResult {
     std::map<std::string, std::size_t> detours = {};
     std::vector<std::string> lost_inputs = {};  ///< what became of the first few, in words
     std::string_view framework = {};            ///< see frameworks.h
+    std::optional<RecordHistory> record = {};   ///< of the first that was harmed
+    ProgramAccount account = {};                ///< only its counts and records
 
+    const Fault& fault() const { return faults.back(); }
+    bool is_injected() const { return !outcome.fired.empty(); }
+    bool needed_restart() const { return outcome.restarts.contains(fault().part); }
     bool has_surplus() const;
     /// Has it stopped short of the end of its input? Then what is missing is still in Kafka.
     bool is_stall() const {
@@ -94,7 +101,11 @@ struct SearchResult {
     std::size_t planned = 0;
     std::set<FaultKind> planned_kinds;
     std::set<std::string> rewound_groups;
-    std::vector<TrialResult> trials;  ///< in the order of the plan
+    std::vector<TrialResult> trials;  ///< in the order of their starts
+    std::size_t storms = 0;           ///< the runs in which several of them have passed
+    /// How the run without faults differs if its input comes in parts. Then there are no storms.
+    std::vector<std::string> harm_in_parts = {};
+    bool loses_input_in_parts = false;
     int jobs = 1;
     Seconds duration = 0;
     bool is_interrupted = false;

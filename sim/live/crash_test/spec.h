@@ -58,6 +58,7 @@ struct Spec {
     std::map<std::string, std::vector<StoredRecord>> inputs;  ///< by topic
     /// Empty: at-least-once for every topic that the program writes to.
     std::vector<ResultCheck> checks;
+    std::vector<std::string> dead_letters;  ///< topics
     bool has_default_checks = false;  ///< they were empty, and the reference has filled them in
 
     std::string project;         ///< the folder of the test file, or else the current one

@@ -3,6 +3,7 @@
 #include "core/protocol/find_coordinator.h"
 #include "core/protocol/init_producer_id.h"
 #include "core/protocol/message.h"
+#include "sim/live/crash_test/storms.h"
 #include "sim/live/serve/control_json.h"
 #include "sim/live/serve/record_writer.h"
 #include "sim/run/acts_from_outside.h"
@@ -46,7 +47,10 @@ Trial::Trial(const Spec& spec, const TrialPlan& plan, Server& server, const std:
     ASSERT(!instances_.empty(), "a test has a program");
     for (const std::string& topic : plan.late_topics) unwritten_[topic];
     server.defer_clients();
-    if (plan.fault) awaited_ = plan.fault->step;
+    if (plan.parts == 0 && !plan.faults.empty()) {
+        fault_ = plan.faults.front();
+        awaited_ = fault_->step;
+    }
 }
 
 Outcome Trial::run() {
@@ -93,11 +97,13 @@ void Trial::run_program() {
             initial_ends_[{topic.name, index}] =
                 high_watermark_of(server_.run(), {topic.name, index});
     began_ = clock_now();
+    if (!parts_.empty()) begin_part();
     for (Instance& instance : instances_) start(instance);
     outcome_.ending = watch();
     outcome_.has_committed_all = !baseline_.commits.empty() && has_committed_all();
     if (outcome_.ending == Ending::stalled) outcome_.detail = backlog();
     if (is_reference()) complete_baseline();
+    if (fault_) outcome_.steps_like_fault = step_counts_[fault_->step.kind()];
     if (!is_reference()) outcome_.unfinished_topics = unfinished_topics();
     hooks_.stop_driver();
     stop_program();
@@ -135,7 +141,10 @@ void Trial::write_input() {
     };
     skip_to_rest();
     for (const auto& [topic, records] : spec_.inputs)
-        if (!unwritten_.contains(topic)) write_file_input(topic);
+        if (plan_.parts > 0 && topic == divided_topic(spec_))
+            divide_input();
+        else if (!unwritten_.contains(topic))
+            write_file_input(topic);
     const scenario::Scenario whole = run.whole_scenario();
     for (const std::string& group : plan_.rewound_groups)
         for (const scenario::Topic& topic : whole.cluster.topics) {
@@ -159,18 +168,19 @@ Ending Trial::watch() {
         tick();
         if (hooks_.failure()) return Ending::hook_failed;
         if (early_ending_) return *early_ending_;
-        if (target_ && plan_.fault && !std::exchange(outcome_.is_injected, true)) {
-            inject(*plan_.fault, *target_->instance);
-            const auto fetch = first_fetches_.find(plan_.fault->step.service);
-            outcome_.had_committed_at_fault =
-                fetch != first_fetches_.end() && fetch->second.has_committed;
+        if (target_ && fault_ && !std::exchange(is_injected_, true)) {
+            inject(*fault_, *target_->instance);
             target_.reset();
             clock_.restart();
         }
-        if (!clock_.is_sample_due()) continue;
+        if (part_due_ && clock_now() > *part_due_) write_part();
+        if (!clock_.is_sample_due() || part_due_) continue;
         sample();
-        if (const auto ending = is_reference() ? ending_of_reference() : ending_of_trial())
-            return *ending;
+        const auto ending = is_reference() ? ending_of_reference() : ending_of_trial();
+        if (ending.value_or(Ending::caught_up) == Ending::caught_up &&
+            begin_next_part(ending.has_value()))
+            continue;
+        if (ending) return *ending;
         if (!is_out_of_time()) continue;
         if (is_reference() && is_driving_) hooks_.time_out(plan_.time_limit);
         return connected_.empty() ? Ending::never_connects : Ending::never_idle;
@@ -180,7 +190,7 @@ Ending Trial::watch() {
 
 /// Without faults, the start and a silence have their own limits.
 bool Trial::is_out_of_time() const {
-    if (!is_reference()) return elapsed() > plan_.time_limit;
+    if (!is_reference()) return elapsed() - part_began_ > plan_.time_limit;
     return ready_at_ && (is_driving_ ? elapsed() : active_at_) >
                             *ready_at_ + plan_.time_limit + 2 * baseline_.commit_delay;
 }

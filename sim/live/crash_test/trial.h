@@ -1,5 +1,5 @@
 #pragma once
-// One run of the program against a cluster of its own, with at most one fault.
+// One run of the program against a cluster of its own, with one fault or a storm (storms.h).
 //
 //   setup ─▶ the input is written ─▶ the program runs, and is restarted whenever it ends
 //     ─▶ it has caught up and is quiet ─▶ SIGTERM ─▶ queries ─▶ teardown ─▶ the topics are read
@@ -47,6 +47,7 @@ private:
     /// What is known of one process, from its start to its end.
     struct Life {
         std::unique_ptr<ProcessTree> process;
+        int number = 0;  ///< among all processes of the trial, from 1
         bool has_connected = false;
         bool is_paused = false;
         bool is_terminated = false;  ///< it was sent SIGTERM
@@ -75,7 +76,9 @@ private:
         Instance* instance = nullptr;
         std::optional<GuestInput> request = std::nullopt;  ///< held back
         std::int32_t correlation_id = 0;
-        int connection = 0;  ///< of the relay, instead of `request`
+        int connection = 0;          ///< of the relay, instead of `request`
+        std::size_t happenings = 0;  ///< the first in the history that is about it
+        std::size_t happenings_end = 0;
     };
     struct ProxyLink {
         Instance* owner = nullptr;
@@ -84,6 +87,7 @@ private:
         bool was_new = false;     ///< its latest request
         bool is_counted = false;  ///< likewise, as a step
         bool is_held = false;
+        std::optional<std::size_t> send = std::nullopt;  ///< its latest request in the history
     };
     /// A service's first Fetch that finds records.
     struct FirstFetch {
@@ -110,7 +114,28 @@ private:
     void act(const nlohmann::ordered_json& fault);
     void note(const Instance& instance, std::string text, bool is_fault = false);
     Seconds elapsed() const { return clock_now() - began_; }
-    bool is_reference() const { return !plan_.fault; }
+    bool is_reference() const { return plan_.faults.empty() && plan_.parts == 0; }
+    bool is_fault(FaultKind kind) const { return fault_ && fault_->kind == kind; }
+    bool is_fault_at(std::string_view step) const { return fault_ && fault_->step.name == step; }
+
+    // Input in parts (trial_parts.cpp).
+    void divide_input();
+    /// `has_caught_up`: by the rules for the end of a trial. Returns true if a part has begun.
+    bool begin_next_part(bool has_caught_up);
+    void begin_part();
+    void write_part();
+    void write_part_for(const ClientRequest& fetch);
+
+    // The history of records (trial_history.cpp).
+    /// Null if the history is full.
+    Happening* remember(const Instance& instance, Happening::Kind kind, std::string text = {});
+    void remember_fetch(const Instance& instance, const core::TopicPartition& partition);
+    void remember_request(const Instance& instance, const ClientRequest& request,
+                          const GuestInput& input);
+    void remember_bytes(ProxyLink& link, const RelayInput& input, bool is_first_piece);
+    void remember_fate(const Fault& fault);
+    void remember_cut_off(const Life& life);
+    void add_cluster_history();
 
     // Results (trial_results.cpp).
     void run_query(const ResultCheck& check);
@@ -180,7 +205,7 @@ private:
     bool restart_after_fatal_error();
 
     // Faults (trial_faults.cpp).
-    void inject(const Fault& planned, Instance& instance);
+    void inject(Fault fault, Instance& instance);
     void kill_before(Instance& instance);
     void kill_after(Instance& instance);
     void terminate(Instance& instance);
@@ -193,6 +218,7 @@ private:
     void reject_produce(const GuestInput& request, bool is_acks_all);
     void treat_message(const Fault& fault);
     void fail_over();
+    void take_broker_down();
     void pause(Instance& instance);
     void rebalance(const Instance& instance);
 
@@ -213,7 +239,19 @@ private:
     std::optional<Ending> early_ending_;
     bool is_stopping_ = false;
 
+    std::optional<Fault> fault_;  ///< of this part
+    bool is_injected_ = false;
+    int part_ = 0;
+    Seconds part_began_ = 0;
+    std::vector<std::vector<StoredRecord>> parts_;
+    /// The part waits for a Fetch, so that this finds records, but no longer than until then.
+    std::optional<Seconds> part_due_;
+    std::size_t history_bytes_ = 0;
+    std::vector<std::size_t> held_sends_;                                       ///< in the history
+    std::map<std::pair<int, core::TopicPartition>, std::size_t> last_fetches_;  ///< by life
+
     std::vector<Instance> instances_;
+    int lives_ = 0;
     int exits_without_progress_ = 0;
     std::int64_t committed_at_exit_ = 0;
     std::set<std::string> connected_;  ///< services

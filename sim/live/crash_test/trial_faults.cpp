@@ -3,8 +3,10 @@
 #include "core/protocol/consumer_group_heartbeat.h"
 #include "core/protocol/join_group.h"
 #include "core/protocol/message.h"
+#include "core/protocol/metadata.h"
 #include "sim/live/crash_test/trial.h"
 #include "sim/live/crash_test/wording.h"
+#include "sim/live/serve/own_request.h"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -43,22 +45,38 @@ std::optional<core::Bytes> join_of_another(const core::SharedBytes& frame) {
     return core::encode_request(heartbeat->header, heartbeat->body);
 }
 
+bool has_other_leaders(Server& server, std::size_t down) {
+    constexpr std::int16_t version = 5;
+    const auto& brokers = server.run().scenario().cluster.brokers;
+    core::MetadataRequest all;
+    all.topics.reset();
+    const auto response = ask_broker(server, (down + 1) % brokers.size(), all, version);
+    return response && std::ranges::all_of(response->topics, [&](const auto& topic) {
+               return std::ranges::all_of(topic.partitions, [&](const auto& one) {
+                   return one.leader_id >= 0 &&
+                          fmt::format("broker-{}", one.leader_id) != brokers[down].id;
+               });
+           });
+}
+
 void signal(const std::unique_ptr<ProcessTree>& process, Signal which) {
     if (process) process->signal(which);
 }
 
 }  // namespace
 
-void Trial::inject(const Fault& planned, Instance& instance) {
-    Fault fault = planned;
+void Trial::inject(Fault fault, Instance& instance) {
     fault.is_acks_all = outcome_.is_acks_all;
     note(instance, describe(fault, say_), true);
+    remember_fate(fault);
+    remember(instance, Happening::Kind::fault, describe(fault, say_));
     switch (fault.kind) {
         case FaultKind::kill_before: kill_before(instance); break;
         case FaultKind::kill_after: kill_after(instance); break;
         case FaultKind::terminate: terminate(instance); break;
         case FaultKind::stall_then_kill: stall_then_kill(instance); break;
         case FaultKind::failover: fail_over(); break;
+        case FaultKind::broker_down: take_broker_down(); break;
         case FaultKind::pause: pause(instance); break;
         case FaultKind::rebalance: rebalance(instance); break;
         case FaultKind::outage: outage(fault); break;
@@ -75,13 +93,13 @@ void Trial::inject(const Fault& planned, Instance& instance) {
         case FaultKind::fatal_error: treat_message(fault); break;
     }
     release();
+    if (is_injected_) outcome_.fired.push_back(std::move(fault));
 }
 
 /// Whatever the program does without waiting for the response still happens.
 void Trial::kill_before(Instance& instance) {
     if (target_ && (target_->request || target_->connection != 0)) {
-        if (plan_.fault && plan_.fault->step.name == "Produce")
-            instance.life.held_api = core::ApiKey::produce;
+        if (is_fault_at("Produce")) instance.life.held_api = core::ApiKey::produce;
         wait_until([&] { return clock_.quiet() > 0.2; }, 2);
     }
     kill(instance);
@@ -103,7 +121,7 @@ void Trial::kill_after(Instance& instance) {
 
 /// A program that exits without waiting for its acknowledgments loses these records.
 void Trial::terminate(Instance& instance) {
-    const bool was_produce = plan_.fault && plan_.fault->step.name == "Produce";
+    const bool was_produce = is_fault_at("Produce");
     if (target_ && target_->request && !was_produce) release();
     instance.life.held_api = core::ApiKey::produce;
     instance.life.is_terminated = true;
@@ -120,7 +138,7 @@ void Trial::terminate(Instance& instance) {
 
 /// A timer that commits offsets elapses during the stall, while the work is not done.
 void Trial::stall_then_kill(Instance& instance) {
-    const bool is_fetch = plan_.fault && plan_.fault->step.name == "Fetch";
+    const bool is_fetch = is_fault_at("Fetch");
     if (is_fetch) instance.life.held_api = core::ApiKey::fetch;
     signal(instance.life.process, Signal::pause);
     instance.life.is_paused = true;
@@ -161,7 +179,7 @@ void Trial::outage(const Fault& fault) {
     release();
     wait_until([] { return false; }, spec_.outage);
     outage_.reset();
-    if (!rejected_senders_.empty()) act({{"do", {{"heal", "all"}}}});
+    if (!std::exchange(rejected_senders_, {}).empty()) act({{"do", {{"heal", "all"}}}});
     if (target_) note(*target_->instance, std::string(say_("the outage ends", "中断结束")));
 }
 
@@ -199,7 +217,7 @@ void Trial::treat_message(const Fault& fault) {
     const core::ApiKey api = core::peek_request_header(target.request->frame.view())->api_key;
     auto filter = messages_like(*target.request, std::string(core::to_string(api)), is_response);
     if (!filter) {
-        outcome_.is_injected = false;
+        is_injected_ = false;
         return;
     }
     nlohmann::ordered_json& message = *filter;
@@ -231,6 +249,24 @@ void Trial::fail_over() {
     act({{"do", {{"crash", broker}}}, {"for", "10s"}});
     // The controller notices after broker.session.timeout.ms, which is 9 s by default.
     skip(core::seconds(11));
+    // The next fault needs it back in the ISR.
+    if (plan_.parts > 0) skip(core::seconds(4));
+}
+
+/// Only if the others take over all of its partitions, or else no program could go on.
+void Trial::take_broker_down() {
+    if (!target_ || !target_->request) return;
+    const std::vector<scenario::Broker>& brokers = spec_.scenario.cluster.brokers;
+    const std::size_t down = server_.switchboard().broker_of(target_->request->link);
+    act({{"do", {{"crash", brokers[down].id}}}});
+    release();
+    // If it was the active controller, its session starts again under the next one.
+    for (int round = 0; round < 3; ++round) {
+        skip(core::seconds(round == 0 ? 11 : 5));
+        if (brokers.size() > 1 && has_other_leaders(server_, down)) return;
+    }
+    act({{"do", {{"heal", "all"}}}});
+    is_injected_ = false;
 }
 
 void Trial::pause(Instance& instance) {
@@ -260,7 +296,7 @@ void Trial::rebalance(const Instance& instance) {
     const auto request =
         join != last_joins_.end() ? join_of_another(join->second.frame) : std::nullopt;
     if (!request) {
-        outcome_.is_injected = false;
+        is_injected_ = false;
         return;
     }
     const std::string group = join->second.group;
@@ -270,8 +306,7 @@ void Trial::rebalance(const Instance& instance) {
     // The work would be over before the next heartbeat. So the records come just before the news of
     // the rebalance, and are still in the program's hands then.
     const std::optional<GuestInput> fetch =
-        target_ && plan_.fault && plan_.fault->step.name == "Fetch" ? target_->request
-                                                                    : std::nullopt;
+        target_ && is_fault_at("Fetch") ? target_->request : std::nullopt;
     holds_heartbeats_ = fetch.has_value();
     wait_until([&, before = heartbeats_[group]] { return heartbeats_[group] > before; },
                next_heartbeat_max);

@@ -122,13 +122,13 @@ std::string last_lines(const std::string& path) {
     return is_all_ours ? "" : text;
 }
 
-std::expected<std::string, std::string> keep_trial(const std::string& folder, const Fault& fault,
+std::expected<std::string, std::string> keep_trial(const std::string& folder, const Storm& faults,
                                                    const std::string& out, bool has_passed) {
-    if (const auto written = write_whole_file(folder + "/" + trial_file, to_trial_file(fault));
+    if (const auto written = write_whole_file(folder + "/" + trial_file, to_trial_file(faults));
         !written)
         return std::unexpected(written.error());
     std::error_code error;
-    const std::string name = name_of(fault) + (has_passed ? "-passed" : "");
+    const std::string name = name_of(faults) + (has_passed ? "-passed" : "");
     fs::path kept = fs::path(out) / name;
     if (const auto written = write_whole_file(folder + "/" + contents_file, contents_of(folder));
         !written)

@@ -21,7 +21,7 @@ std::string last_output(const std::string& folder);
 /// earlier trial of that name is replaced only by a complete one, and only if the user has not
 /// added or changed a file in it. After an error, `folder` is intact. One that has passed gets
 /// another name, so that it does not replace its failure.
-std::expected<std::string, std::string> keep_trial(const std::string& folder, const Fault& fault,
+std::expected<std::string, std::string> keep_trial(const std::string& folder, const Storm& faults,
                                                    const std::string& out, bool has_passed);
 
 }  // namespace brokerscope::sim::crash_test

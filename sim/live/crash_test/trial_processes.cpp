@@ -52,7 +52,9 @@ void Trial::start(Instance& instance) {
     auto process = ProcessTree::start(launch);
     if (!process) return end_early(Ending::cannot_start, process.error());
     instance.life.process = *std::move(process);
+    instance.life.number = ++lives_;
     note(instance, std::string(say_("starts", "启动")));
+    remember(instance, Happening::Kind::start);
     clock_.restart();
 }
 
@@ -72,6 +74,7 @@ void Trial::supervise(Instance& instance) {
 void Trial::on_exit(Instance& instance, ExitStatus status) {
     const std::string how = describe_exit(status, say_);
     note(instance, how);
+    remember(instance, Happening::Kind::end, how);
     const bool was_asked = instance.life.is_terminated || is_stopping_;
     const bool has_progressed =
         std::exchange(committed_at_exit_, committed_total()) != committed_total();
@@ -99,6 +102,7 @@ void Trial::kill(Instance& instance) {
     if (!instance.life.process) return;
     instance.life.process.reset();
     note(instance, std::string(say_("is killed", "被杀死")));
+    remember(instance, Happening::Kind::end, std::string(say_("is killed", "被杀死")));
     std::set<std::string> nodes;
     for (const auto& [number, link] : links_)
         if (link.owner == &instance) nodes.insert(server_.run().guests()->name_at(number));
@@ -110,6 +114,7 @@ void Trial::kill(Instance& instance) {
 
 /// Its process has ended. What was held back never arrives.
 void Trial::retire(Instance& instance) {
+    remember_cut_off(instance.life);
     for (auto& [number, link] : links_) {
         if (link.owner != &instance) continue;
         link = {.is_dead = true};

@@ -142,6 +142,12 @@ std::optional<Ending> Trial::ending_of_reference() {
     if ((awaits_consumer || !absent_services().empty()) && quiet < 2 * spec_.patience)
         return std::nullopt;
     if (connected_.empty()) return Ending::never_connects;
+    // One service can be done while the group of the next is still forming.
+    const bool is_joining = std::ranges::any_of(links_, [&](const auto& one) {
+        return one.second.owner != nullptr && one.second.joining_since &&
+               server_.switchboard().awaits_response(one.first);
+    });
+    if (is_joining && quiet < 2 * spec_.patience) return std::nullopt;
     const bool has_read = has_read_all();
     was_caught_up_ = has_committed_all();
     if (plan_.awaits_commits && has_read && !silent_groups().empty() &&
@@ -173,7 +179,7 @@ std::optional<Ending> Trial::ending_of_trial() {
         settle = std::max(2 * settle, patient_settle);
         patience *= 2;
         // An exponential backoff has grown as long as the outage.
-        if (plan_.fault && plan_.fault->kind == FaultKind::outage) settle += spec_.outage;
+        if (is_fault(FaultKind::outage)) settle += spec_.outage;
     }
     // A producer that has nothing left to send may never connect.
     const bool is_up = std::ranges::all_of(instances_, [&](const Instance& one) {
@@ -309,12 +315,19 @@ void Trial::skip_rebalance_delay() {
 }
 
 /// A program can handle a failed send or commit. After other fatal errors, client libraries may
-/// give up for good, and somebody has to restart the process. Returns true if that was done now.
+/// give up for good, and somebody has to restart the process. librdkafka also does if an
+/// OffsetFetch gets NOT_COORDINATOR (tests/conformance/moved_coordinator.py). Returns true if it
+/// was restarted now.
 bool Trial::restart_after_fatal_error() {
-    if (!plan_.fault || plan_.fault->kind != FaultKind::fatal_error || !outcome_.is_injected ||
-        plan_.fault->step.name == "Produce" || plan_.fault->step.role() == "OffsetCommit" ||
-        std::exchange(outcome_.needed_restart, true))
-        return false;
+    if (!fault_ || !is_injected_) return false;
+    const bool is_fatal = is_fault(FaultKind::fatal_error) && !is_fault_at("Produce") &&
+                          fault_->step.role() != "OffsetCommit";
+    const bool is_known_stall =
+        is_fault(FaultKind::retriable_error) && is_fault_at("OffsetFetch") &&
+        std::ranges::any_of(outcome_.clients, [](const std::string& name) {
+            return name.contains("rdkafka") || name.starts_with("confluent-kafka");
+        });
+    if ((!is_fatal && !is_known_stall) || !outcome_.restarts.insert(part_).second) return false;
     for (Instance& instance : instances_) kill(instance);
     clock_.restart();
     return true;

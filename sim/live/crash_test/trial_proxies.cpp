@@ -47,7 +47,10 @@ void Trial::pump_proxies() {
         else if (link.owner != nullptr && !is_stopping_)
             on_proxy_data(link, input);
 
-        if (link.owner != nullptr && outage_ == input.proxy)
+        const bool is_refused = link.owner != nullptr && outage_ == input.proxy;
+        if (is_refused && link.send && link.awaits_response)
+            outcome_.history[*link.send].fate = Happening::Fate::rejected;
+        if (is_refused)
             relay_.reset(input.connection);
         else if (link.is_held)
             held_data_.push_back(input);
@@ -73,6 +76,7 @@ void Trial::on_proxy_data(ProxyLink& link, const RelayInput& input) {
     if (is_reference() && input.bytes.substr(0, input.bytes.find('\r')).contains(" HTTP/1."))
         baseline_.http_proxies.insert(input.proxy);
     link.was_new |= is_new;
+    remember_bytes(link, input, is_first_piece);
     // HTTP clients send the same headers each time, and then the body.
     const bool is_step = (is_new || follows_new) && !std::exchange(link.is_counted, true);
     const bool is_starting = baseline_.has_input && !has_begun_work_;
@@ -81,11 +85,15 @@ void Trial::on_proxy_data(ProxyLink& link, const RelayInput& input) {
         look_for_processing(&instance);
         const Step step{std::string(proxy_step), "", 0, input.proxy, instance.service};
         if (reach(step, instance))
-            target_ = {.instance = &instance, .connection = input.connection};
+            target_ = {.instance = &instance,
+                       .connection = input.connection,
+                       .happenings = link.send.value_or(SIZE_MAX),
+                       .happenings_end = link.send ? *link.send + 1 : SIZE_MAX};
         note(instance, say_.fill("request {} to {}{}", "发往 {1} 的第 {0} 个请求{2}",
                                  step_counts_[step], input.proxy, excerpt_of(input.bytes)));
     }
     link.is_held |= follows_target(instance);
+    if (link.is_held && link.send) held_sends_.push_back(*link.send);
 }
 
 /// What came before, such as logins and schema migrations, is not numbered.

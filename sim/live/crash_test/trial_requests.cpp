@@ -84,6 +84,7 @@ void Trial::pump(std::chrono::milliseconds at_most) {
 }
 
 void Trial::release() {
+    held_sends_.clear();
     for (auto& [number, link] : proxy_links_) link.is_held = false;
     for (const RelayInput& input : std::exchange(held_data_, {})) relay_.pass(input);
     for (auto& [number, link] : links_) link.is_held = false;
@@ -119,6 +120,7 @@ void Trial::note_client(const GuestInput& input) {
 bool Trial::is_side_output(const ClientRequest& request) const {
     const auto matters = [&](const auto& written) {
         return fetched_.contains(written.first) ||
+               std::ranges::count(spec_.dead_letters, written.first.topic) > 0 ||
                std::ranges::any_of(spec_.checks, [&](const ResultCheck& check) {
                    return std::ranges::count(check.topics(), written.first.topic) > 0;
                });
@@ -132,7 +134,7 @@ bool Trial::is_side_output(const ClientRequest& request) const {
 
 /// Requests that follow each other closely must not slip past the fault.
 bool Trial::follows_target(const Instance& instance) const {
-    return target_ && !outcome_.is_injected && target_->instance == &instance;
+    return target_ && !is_injected_ && target_->instance == &instance;
 }
 
 void Trial::on_request(Instance& instance, const GuestInput& input) {
@@ -152,6 +154,8 @@ void Trial::on_request(Instance& instance, const GuestInput& input) {
     if (is_produce)
         for (const auto& [partition, count] : request.partitions)
             outcome_.written_topics.insert(partition.topic);
+    if (request.api == ApiKey::fetch && part_due_) write_part_for(request);
+    const std::size_t happenings = outcome_.history.size();
     if (is_stopping_ || !is_step(instance, request)) return;
 
     const bool is_side = is_side_output(request);
@@ -165,10 +169,12 @@ void Trial::on_request(Instance& instance, const GuestInput& input) {
     if (is_produce && !request.partitions.empty())
         step.topic = request.partitions.begin()->first.topic;
     if (reach(std::move(step), instance)) {
-        target_ = {&instance, input, request.correlation_id};
-        if (is_produce) outcome_.is_acks_all = request.is_acks_all;
+        target_ = {&instance, input, request.correlation_id, 0, happenings};
         link.is_held = true;
     }
+    remember_request(instance, request, input);
+    if (target_ && target_->happenings_end == 0) target_->happenings_end = outcome_.history.size();
+    if (is_produce && !is_side) outcome_.is_acks_all = request.is_acks_all;
     note(instance, text_of(request, say_));
 }
 
@@ -207,6 +213,11 @@ bool Trial::note_fetch(Instance& instance, const ClientRequest& request) {
         const bool is_first =
             instance.life.positions.insert_or_assign(partition, core::Offset{number}).second;
         fetched_to_[partition] = std::max(fetched_to_[partition], core::Offset{number});
+        if (Happening* first = is_first ? remember(instance, Happening::Kind::position) : nullptr) {
+            first->partition = partition;
+            first->from = number;
+        }
+        remember_fetch(instance, partition);
         outcome_.has_jumped_ahead |=
             is_first && number > 0 && plan_.late_topics.contains(partition.topic);
         if (fetched_.insert(partition).second)
@@ -323,7 +334,8 @@ void Trial::look_for_processing(const Instance* worker) {
         if (is_reference() && is_shown)
             baseline_.processing_delays[service] = clock_now() - fetch.at;
         Instance& instance = *std::exchange(fetch.instance, nullptr);
-        if (reach({.name = std::string(processing_step)}, instance)) target_ = {&instance};
+        if (reach({.name = std::string(processing_step)}, instance))
+            target_ = {.instance = &instance, .happenings = SIZE_MAX, .happenings_end = SIZE_MAX};
     }
 }
 

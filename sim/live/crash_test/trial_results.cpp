@@ -1,6 +1,7 @@
 // Collects what the program has left behind. See trial.h.
 
 #include "core/base/printable.h"
+#include "sim/live/crash_test/storms.h"
 #include "sim/live/crash_test/trial.h"
 #include "sim/session/served_run.h"
 
@@ -69,6 +70,14 @@ void Trial::read_topics() {
     };
     std::set<std::string> unchecked = outcome_.written_topics;
     std::erase_if(unchecked, is_internal);
+    for (const std::string& topic : spec_.dead_letters) {
+        for (const StoredRecord& record : records_of(topic)) {
+            std::string& text = outcome_.dead_letters.emplace_back(item_of(record, ""));
+            for (const auto& [name, value] : record.headers)
+                text += " " + core::printable(value.value_or(""));
+        }
+        unchecked.erase(topic);
+    }
     std::vector<ResultCheck> checks = spec_.checks;
     if (checks.empty())
         for (const std::string& topic : unchecked)
@@ -99,6 +108,10 @@ void Trial::read_topics() {
 }
 
 void Trial::read_inputs() {
+    std::map<std::pair<core::TopicPartition, core::Offset>, int> parts;
+    for (int part = 1; part <= part_; ++part)
+        for (const StoredRecord& record : parts_[static_cast<std::size_t>(part - 1)])
+            parts[{{divided_topic(spec_), record.partition}, record.offset}] = part;
     const scenario::Scenario whole = server_.run().whole_scenario();
     for (const scenario::Topic& topic : whole.cluster.topics) {
         if (std::ranges::count(fetched_, topic.name, &core::TopicPartition::topic) == 0) continue;
@@ -106,15 +119,18 @@ void Trial::read_inputs() {
              content_of(server_.run(), topic, ContentChoice{.reads_committed = true})) {
             const core::TopicPartition partition{topic.name, record.partition};
             const core::Offset offset = record.offset;
-            if (!fetched_.contains(partition) || (outcome_.written_topics.contains(topic.name) &&
-                                                  offset >= initial_ends_[partition]))
+            const auto known = parts.find({partition, offset});
+            const int part = known == parts.end() ? 0 : known->second;
+            if (!fetched_.contains(partition) ||
+                (part == 0 && outcome_.written_topics.contains(topic.name) &&
+                 offset >= initial_ends_[partition]))
                 continue;
             const bool is_committed = std::ranges::any_of(outcome_.groups, [&](const auto& group) {
                 const auto& offsets = groups_.group(group).offsets;
                 return offsets.contains(partition) && offsets.at(partition) > offset;
             });
             outcome_.inputs.push_back({topic.name, offset.value, std::move(record),
-                                       offset < fetched_to_[partition], is_committed});
+                                       offset < fetched_to_[partition], is_committed, part});
         }
     }
 }
@@ -135,6 +151,7 @@ void Trial::save_run() {
             outcome_.duplicated_by_retry = std::max(outcome_.duplicated_by_retry, row.found);
     }
     run.recorder().finish();
+    if (!is_reference()) add_cluster_history();
     // The program writes to the same disk, so if that is full, its results prove nothing either.
     if (const auto saved = save_recording(folder_ + "/" + recording_file, spec_.header, run);
         !saved) {

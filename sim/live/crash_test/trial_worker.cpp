@@ -52,28 +52,27 @@ inline void from_json(const nlohmann::json& from, StoredRecord& to) {
 namespace brokerscope::sim::crash_test {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Step, name, topic, nth, proxy, service)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(InputRecord, topic, offset, record, is_fetched, is_committed)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(InputRecord, topic, offset, record, is_fetched, is_committed,
+                                   part)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Happening, kind, time_ns, life, text, partition, from, to,
+                                   contents, fate)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, step, is_targeted, is_acks_all, is_required, part,
+                                   parts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Moment, at, instance, text, is_fault, service)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Baseline, inputs, commits, is_job, has_input, constant_signs,
                                    is_always_busy, processing_delays, startup, commit_delay,
                                    working_gap, settling_gap, duration, http_proxies,
                                    written_topics)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, ending, detail, is_injected, has_committed_all,
-                                   has_exited, needed_restart, results, written_topics, groups,
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, ending, detail, fired, dead_letters, steps_like_fault,
+                                   is_cut_short, is_idempotent, history, has_committed_all,
+                                   has_exited, restarts, results, written_topics, groups,
                                    share_groups, steps, baseline, timeline, lost_acked,
-                                   duplicated_by_retry, is_acks_all, had_committed_at_fault,
-                                   has_jumped_ahead, has_backlog, skipped_topics, unchecked_records,
-                                   fields, silent_groups, clients, hook_output, proxy_errors,
-                                   duration, inputs, unfinished_topics, has_lost_acked_results)
+                                   duplicated_by_retry, is_acks_all, has_jumped_ahead, has_backlog,
+                                   skipped_topics, unchecked_records, fields, silent_groups,
+                                   clients, hook_output, proxy_errors, duration, inputs,
+                                   unfinished_topics, has_lost_acked_results)
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, step, is_targeted, is_acks_all)
-inline void to_json(nlohmann::json& to, const std::optional<Fault>& from) {
-    if (from) to = *from;
-}
-inline void from_json(const nlohmann::json& from, std::optional<Fault>& to) {
-    if (!from.is_null()) to = from.get<Fault>();
-}
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialPlan, fault, baseline, rewound_groups, share_groups,
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(TrialPlan, faults, parts, baseline, rewound_groups, share_groups,
                                    may_rewind, is_patient, time_limit, late_topics, mirrors_project,
                                    awaits_commits, is_probe, number)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResultCheck, what, is_exactly_once)
@@ -81,9 +80,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HookCommands, with, setup, ready, drive, tear
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Spec, header, typed_command, command, services,
                                    security.tls_folder, security.passwords, client_certificates,
                                    hooks, environment, templates, proxies, inputs, checks,
-                                   has_default_checks, project, cwd, needs_project, fills_code,
-                                   port, instances, settle, patience, start_timeout, start_patience,
-                                   outage, language)
+                                   dead_letters, has_default_checks, project, cwd, needs_project,
+                                   fills_code, port, instances, settle, patience, start_timeout,
+                                   start_patience, outage, language)
 
 namespace {
 

@@ -1,11 +1,13 @@
 #include "sim/live/crash_test/wording.h"
 
 #include "core/base/printable.h"
+#include "sim/live/crash_test/placeholders.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <sstream>
 
 namespace brokerscope::sim::crash_test {
 
@@ -60,6 +62,9 @@ std::string describe_alone(const Fault& fault, const Speech& say) {
         case FaultKind::failover:
             return say.fill("the broker crashes before it replicates {}",
                             "Broker 在复制{} 之前宕机", step);
+        case FaultKind::broker_down:
+            return say.fill("the broker crashes {}, and stays down", "Broker {}宕机，并且不再恢复",
+                            when);
         case FaultKind::pause:
             return say.fill("a pause past the session timeout {}", "{}暂停，超过会话超时", when);
         case FaultKind::rebalance: return say.fill("a rebalance {}", "{}重平衡", when);
@@ -72,15 +77,23 @@ std::string describe_alone(const Fault& fault, const Speech& say) {
 std::string describe(const Fault& fault, const Speech& say) {
     const std::string& service = fault.step.service;
     return describe_alone(fault, say) +
-           (service.empty() ? "" : say.fill(", in {}", "（{}）", core::printable(service)));
+           (service.empty() ? "" : say.fill(", in {}", "（{}）", core::printable(service))) +
+           (fault.parts == 0
+                ? ""
+                : say.fill(", in part {} of {} of the input", "（输入的第 {} 部分，共 {} 部分）",
+                           fault.part, fault.parts));
 }
 
 std::string describe(const TrialResult& trial, const Speech& say) {
     const bool has_failed =
         trial.status == TrialStatus::failed || trial.status == TrialStatus::unconfirmed;
-    if (!has_failed || trial.outcome.is_injected) return describe(trial.fault, say);
+    std::string faults;
+    for (const Fault& fault : trial.faults)
+        faults += fmt::format("{}{}", faults.empty() ? "" : say("; then ", "；然后"),
+                              describe(fault, say));
+    if (!has_failed || trial.is_injected()) return faults;
     return say.fill("without any fault, because the planned one never fired ({})",
-                    "没有任何故障，因为计划的故障没有触发（{}）", describe(trial.fault, say));
+                    "没有任何故障，因为计划的故障没有触发（{}）", faults);
 }
 
 std::string describe(const InputRecord& input, const std::string& field, const Speech& say) {
@@ -135,7 +148,8 @@ std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& s
     if (trial.outcome.has_lost_acked_results)
         lines.push_back(say.fill("{} acknowledged records were lost with their broker",
                                  "{} 条已确认的消息随 Broker 一起丢失", trial.outcome.lost_acked));
-    lines.insert(lines.end(), trial.lost_inputs.begin(), trial.lost_inputs.end());
+    if (!trial.is_stall())
+        lines.insert(lines.end(), trial.lost_inputs.begin(), trial.lost_inputs.end());
     for (const auto& [topic, count] : trial.detours)
         lines.push_back(say.fill("{} went to {}, which gets no records without faults",
                                  "{} 条消息写入了 {}，没有故障时它不会收到消息", count,
@@ -143,15 +157,28 @@ std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& s
     return lines;
 }
 
+std::string shortened(const std::string& item) {
+    std::size_t end = std::min(item.size(), item_bytes);
+    while (end < item.size() && (static_cast<unsigned char>(item[end]) & 0xc0) == 0x80) --end;
+    return item.substr(0, end) + (end < item.size() ? "…" : "");
+}
+
+std::string program_title(const Spec& spec) {
+    // The whole command may have a password, and recordings get passed around.
+    constexpr std::size_t words_shown = 2;
+    std::vector<std::string> words;
+    std::istringstream typed(fmt::format("{}", fmt::join(spec.typed_command, " ")));
+    for (std::string word; words.size() < words_shown && typed >> word;)
+        if (!word.starts_with('-') && !word.contains('=') && !is_shell(word))
+            words.push_back(word.substr(word.find_last_of("/\\") + 1));
+    for (const auto& [name, script] : spec.services) words.push_back(name);
+    return shortened(core::printable(fmt::format("{}", fmt::join(words, " "))));
+}
+
 std::string some_of(const Items& items) {
     std::string text;
-    for (std::size_t i = 0; i < std::min(items.size(), items_shown); ++i) {
-        std::size_t end = std::min(items[i].size(), item_bytes);
-        while (end < items[i].size() && (static_cast<unsigned char>(items[i][end]) & 0xc0) == 0x80)
-            --end;
-        text += fmt::format("{}\"{}{}\"", i == 0 ? "" : ", ", items[i].substr(0, end),
-                            end < items[i].size() ? "…" : "");
-    }
+    for (std::size_t i = 0; i < std::min(items.size(), items_shown); ++i)
+        text += fmt::format("{}\"{}\"", i == 0 ? "" : ", ", shortened(items[i]));
     return items.size() > items_shown ? text + ", …" : text;
 }
 

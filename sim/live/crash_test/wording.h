@@ -13,7 +13,7 @@ namespace brokerscope::sim::crash_test {
 
 /// Such as `SIGKILL after OffsetCommit 1 has taken effect`.
 std::string describe(const Fault& fault, const Speech& say);
-/// Its fault, unless it has failed before that fired.
+/// Its faults, unless it has failed before that fired.
 std::string describe(const TrialResult& trial, const Speech& say);
 /// What became of one that has no result. `field` names it.
 std::string describe(const InputRecord& input, const std::string& field, const Speech& say);
@@ -26,6 +26,9 @@ std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& s
 
 /// Such as `it never connects`.
 std::string describe_ending(const Outcome& outcome, const Speech& say);
+std::string shortened(const std::string& item);
+/// Its start command, or the names of its services.
+std::string program_title(const Spec& spec);
 /// The first few, quoted and shortened.
 std::string some_of(const Items& items);
 

@@ -105,7 +105,8 @@ std::vector<ListedProblem> list_problems(const Recording& recording, const std::
                           .graph = recording.graph(),
                           .report = recording.report(),
                           .scenario = whole,
-                          .variants = {}},
+                          .variants = {},
+                          .program = recording.program()},
                          language);
 }
 
@@ -130,7 +131,8 @@ Diagnosis diagnose(const Recording& recording, const ListedProblem& problem,
                           .report = recording.report(),
                           .scenario = whole,
                           .variants = options.variants,
-                          .reruns = reruns ? &*reruns : nullptr};
+                          .reruns = reruns ? &*reruns : nullptr,
+                          .program = recording.program()};
     Question question = problem.question;
     question.is_brief = true;
     auto found = explain(run, question);

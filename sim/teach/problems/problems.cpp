@@ -1,6 +1,7 @@
 #include "sim/teach/problems/problems.h"
 
 #include "core/base/assert.h"
+#include "sim/judge/view/program_account.h"
 #include "sim/scenario/forms.h"
 #include "sim/teach/problems/problem_words.h"
 #include "sim/tell/report/account_text.h"
@@ -93,6 +94,11 @@ void Problems::choose(std::optional<std::size_t> problem, std::string record) {
 bool Problems::choose_by(std::string_view entity, std::string record, trace::EventId now) {
     constexpr std::string_view prefix = "button:score:";
     const bool is_count = entity.starts_with(prefix) || entity == "mark:score";
+    // The score of a tested program counts its own results, which are the first problem.
+    if (is_count && chosen_ == 0 && recording_->program() != nullptr) {
+        choose(0);
+        return true;
+    }
     if (record.empty()) record = record_named_by(entity);
     const std::optional<RecordId> id = parse_record(record, recording_->names());
     if (!is_count && !id) return false;
@@ -191,6 +197,7 @@ trace::EventId Problems::event() const {
 
 stage::Options Problems::staging() const {
     stage::Options options;
+    if (problem().question.check == crash_test_check) options.program = recording_->program();
     for (const std::string& name : shown_records())
         if (const auto record = scenario::parse_record(name)) options.records.push_back(*record);
     options.zoom = problem().partition;

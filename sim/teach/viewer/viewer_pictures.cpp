@@ -34,6 +34,8 @@ const RunScores& Viewer::scores_of(const Playhead& run) {
 scene::DrawList Viewer::draw_stage(const Pane& pane, const scene::Look& look) {
     stage::Options options = staging();
     options.has_controls = pane.has_controls;
+    // The choices outlive the recording that they were made for.
+    if (options.program != nullptr) options.program = pane.run.recording().program();
     if (!pane.has_controls) options.tool.reset();
     if (pane.run.recording().was_served() && !is_live_) options.tools.emplace();
     if (is_document_) {

@@ -122,6 +122,7 @@ std::string to_html(const HtmlPage& page) {
     std::string data = fmt::format("{{\"title\":{},\"language\":{},\"dark\":{},\"command\":{}",
                                    json_string(page.title), json_string(page.language), page.dark,
                                    json_string(page.command));
+    if (page.opens_at_stop) data += ",\"opensAtStop\":true";
     if (page.place)
         data += fmt::format(
             ",\"place\":{{\"id\":{},\"home\":{},\"other\":{},\"next\":{},\"nextTitle\":{}}}",

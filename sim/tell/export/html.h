@@ -82,6 +82,7 @@ struct HtmlPage {
     PageText takeaway;
     PageText simplified;
     std::optional<PagePlace> place;
+    bool opens_at_stop = false;  ///< of its first scene, without waiting for a key
 };
 
 std::string to_html(const HtmlPage& page);

@@ -85,6 +85,7 @@ bool Choices::press(std::string_view entity) {
         options_.tool = options_.tool == tool ? std::nullopt : tool;
         return true;
     }
+    if (entity == "button:cluster") return std::exchange(options_.program, nullptr) != nullptr;
     own_.press(entity);
     return options_.press(entity);
 }

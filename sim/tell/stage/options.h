@@ -13,6 +13,10 @@
 #include <utility>
 #include <vector>
 
+namespace brokerscope::sim {
+struct ProgramAccount;
+}
+
 namespace brokerscope::sim::stage {
 
 /// In the order of `scenario::layer_words`. The last three each take the place of the logs.
@@ -81,6 +85,8 @@ struct Options {
     bool zoom_hides_clients = false;                ///< of other topics
     /// A document has the scoreboard, and the path to the zoomed partition. A lesson has neither.
     std::optional<Scores> scores = {};
+    /// Of the recording that is drawn. It is shown in place of the cluster.
+    const ProgramAccount* program = nullptr;
 
     std::string zoomed_topic() const { return zoom.substr(0, zoom.rfind('/')); }
     void set(Layer layer, bool is_on);

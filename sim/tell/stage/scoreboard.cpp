@@ -159,6 +159,21 @@ double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
     return draw_terms(pad, area, terms);
 }
 
+void draw_program_score(Marks& pad, Rect area, const ProgramAccount& account) {
+    std::vector<ScoreTerm> terms{
+        {"sent", fmt::to_string(account.total()), pad.say("in", "输入")},
+        {"processed", fmt::to_string(account.once), pad.say("stored once", "保存一次"), {}, "="}};
+    const auto add = [&](Score score, std::int64_t count) {
+        Scores scores;
+        scores[score] = count;
+        terms.emplace_back(term_of(pad, scores, score)).before = "+";
+    };
+    add(Score::duplicated, account.repeated);
+    add(Score::lost, account.lost);
+    if (account.waiting > 0) add(Score::waiting, account.waiting);
+    draw_terms(pad, area, terms);
+}
+
 double stack_scoreboard(Marks& pad, Rect area, const Scores& scores) {
     draw_terms(pad, area, equation_of(pad, scores));
     const double y = area.y + scoreboard_height + 4;

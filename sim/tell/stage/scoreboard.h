@@ -2,6 +2,7 @@
 // The account of records as an equation, followed by the duplicates, reorderings and other
 // findings. Each number is the button `button:score:ID`.
 
+#include "sim/judge/view/program_account.h"
 #include "sim/judge/view/scores.h"
 #include "sim/tell/scene/harm_words.h"
 #include "sim/tell/stage/marks.h"
@@ -22,6 +23,8 @@ void draw_score(Marks& pad, Rect rect, const Scores& scores, Score score);
 double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
                        std::span<const scene::OtherHarm> others = {}, bool hides_zeros = false,
                        bool exceeds_picture = false);
+/// The same for the input of a program that a crash test has failed.
+void draw_program_score(Marks& pad, Rect area, const ProgramAccount& account);
 /// In two lines, for a phone. Returns where it ends.
 double stack_scoreboard(Marks& pad, Rect area, const Scores& scores);
 

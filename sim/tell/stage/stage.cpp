@@ -9,6 +9,7 @@
 #include "sim/tell/stage/headline.h"
 #include "sim/tell/stage/rebalance.h"
 #include "sim/tell/stage/recorded_source.h"
+#include "sim/tell/stage/tested_program.h"
 
 namespace brokerscope::sim::stage {
 namespace {
@@ -94,6 +95,8 @@ std::size_t places_for_all(const scene::Moment& moment) {
 
 scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const Options& options) {
     ASSERT(moment.history != nullptr, "the stage needs a moment with a history");
+    if (options.program != nullptr)
+        return draw_tested_program(*options.program, moment.time, look, options.has_controls);
     const RecordedSource source(moment, look, options);
     scene::DrawList list{.ground = look.theme.ground};
     Pad pad(list, look.theme, source);

@@ -56,6 +56,20 @@ protected:
     }
 };
 
+TEST_F(ProblemsOnScreen, the_recording_of_a_crash_test_opens_on_the_record_that_was_lost) {
+    open("worker-pool.trace");
+    lines({"expect order-7 was never stored", "expect committed past it", "expect not running",
+           "expect lowest offset that is not finished"});
+    EXPECT_TRUE(has("mark:committed"));
+    expect_no_overlap();
+    lines({"click button:step-1"});
+    EXPECT_FALSE(has("mark:committed"));
+    lines({"click button:cluster"});
+    EXPECT_TRUE(has("node:broker-1"));
+    lines({"click button:problem-1"});
+    EXPECT_TRUE(has("mark:program"));
+}
+
 TEST_F(ProblemsOnScreen, a_file_opens_on_its_loss_with_the_cause_and_the_whole_timeline) {
     open("marketplace.yaml");
     lines({"expect 3 acknowledged records lost", "expect before the record was replicated (acks=1)",

@@ -2,6 +2,7 @@
 
 #include "core/base/printable.h"
 #include "core/base/shell_word.h"
+#include "sim/judge/view/program_account.h"
 #include "sim/scenario/variant_title.h"
 #include "sim/teach/lesson/play/staging.h"
 #include "sim/teach/lesson/publish/page.h"
@@ -134,10 +135,26 @@ std::string html_of(const Recording& recording, std::string_view language,
                   .language = std::string(language),
                   .dark = theme.name == "dark",
                   .command = "brokerscope gui " + recording.scenario().id};
-    Film film({.theme = &theme, .language = std::string(language)});
+    const ProgramAccount* program = recording.program();
+    Film film(
+        {.theme = &theme, .language = std::string(language), .options = {.program = program}});
     scene::Camera camera(recording.scenario(), recording.store(), recording.index(),
                          recording.flights(), recording.harms());
-    film.shoot(camera, beginning_of(recording).time, recording.end());
+    std::vector<trace::EventId> stops;
+    if (program != nullptr) {
+        TraceReader& reader = camera.reader();
+        if (const std::size_t place = reader.lower_bound(program->moment()); place < reader.size())
+            stops.push_back(reader.at(place).id);
+    }
+    film.shoot(camera, beginning_of(recording).time, recording.end(), stops);
+    if (program != nullptr) {
+        const std::size_t stop = stops.empty() ? 0 : film.frame_at(stops.front());
+        html.title = "crash-test: " + program->program;
+        html.command = "brokerscope gui recording.trace";
+        html.scenes.push_back({.text = {{program->headline + " " + program->cause}}, .stop = stop});
+        html.takeaway = {{program->fix}};
+        html.opens_at_stop = true;
+    }
     html.films.push_back(std::move(film));
     html.film_names.emplace_back();
     return to_html(html);

@@ -666,6 +666,7 @@ if (scenes.length) {
   world.horizon = 0;
   go(0);
   lesson.enter(0);
+  if (data.opensAtStop) lesson.travel(true);
 } else {
   go(0);
 }

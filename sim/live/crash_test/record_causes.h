@@ -1,0 +1,16 @@
+#pragma once
+// The cause of a loss or a duplicate, from the history of its record. The kind of the fault plays
+// no part, and no fix asks for what the program was seen to do already.
+
+#include "sim/live/crash_test/diagnosis.h"
+#include "sim/scenario/speech.h"
+
+#include <optional>
+
+namespace brokerscope::sim::crash_test {
+
+/// Nothing if the history does not show it.
+std::optional<Diagnosis> cause_in_history(const RecordHistory& record, const TrialResult& trial,
+                                          const Speech& say);
+
+}  // namespace brokerscope::sim::crash_test

@@ -1,0 +1,24 @@
+"""A release of a client library with a known defect fails, and the release with its fix passes."""
+
+import subprocess
+
+import pytest
+
+
+@pytest.mark.parametrize(
+    ("program", "defective", "fixed"),
+    [
+        # dpkp/kafka-python#2628: a slow OffsetFetch resets the position.
+        ("short_poll.py", "kafka-python==2.2.8", "kafka-python==2.2.9"),
+        # aio-libs/aiokafka#1135: it hangs when a broker stays down.
+        ("async_relay.py", "aiokafka==0.12.0", "aiokafka==0.13.0"),
+    ],
+)
+def test_two_releases_are_told_apart(project, program, defective, fixed):
+    words = [*project.orders(20), "--topic", "orders:2", "--at-least-once", "cmd:cat out.txt"]
+    words += ["--topic", "invoices", "--jobs", "4"]
+    for release, verdict in ((defective, "failed"), (fixed, "passed")):
+        manifest, packages = project.write("requirements.txt", release), project.folder / "packages"
+        subprocess.run([project.root / ".ci/install", "python", manifest, packages], check=True)
+        report = project.report(*words, "--", packages / "bin/python", program)
+        assert report["verdict"] == verdict, project.summary(report)
