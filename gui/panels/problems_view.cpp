@@ -5,6 +5,7 @@
 #include "gui/panels/problems_panel.h"
 #include "gui/widgets/card_button.h"
 #include "gui/widgets/style.h"
+#include "sim/judge/view/program_account.h"
 #include "sim/teach/problems/problem_words.h"
 #include "sim/tell/scene/timeline.h"
 
@@ -151,6 +152,7 @@ void ProblemsPanel::addDetails(QBoxLayout& column, const sim::ListedProblem& pro
         column.addWidget(card);
     addRecords(column);
     addParagraph(column, toQt(names_in_report(problem)), u"quiet"_s);
+    if (problem.question.check == sim::crash_test_check) return;
     column.addWidget(panelButton(
         u"link"_s, workspace_.say({"All reruns and Kafka's logs", "全部重跑和 Kafka 日志"}),
         [this, check = toQt(problem.question.check)] { Q_EMIT explanationWanted(check); }));

@@ -64,7 +64,8 @@ export class ProblemsPanel {
       h('div', 'buttons', ...records.map(record =>
         button(record, () => void this.app.command({ do: 'problem', index, record })))),
       names && h('p', 'quiet', names),
-      button(say('All reruns and Kafka’s logs', '全部重跑和 Kafka 日志'), () => this.explain(check)))
+      check !== 'crash-test' &&
+        button(say('All reruns and Kafka’s logs', '全部重跑和 Kafka 日志'), () => this.explain(check)))
   }
 
   private fix(advice: string, tested: string): HTMLElement {

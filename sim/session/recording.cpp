@@ -98,8 +98,11 @@ Recording::Recording(StoredRun stored)
             damage->offset, damage->reason);
     else
         notice_ = unfinished_notice(stored_->trace.header);
-    if (auto account = read_program_account(stored_->trace.header))
+    if (auto account = read_program_account(stored_->trace.header)) {
+        // The scenario describes only the cluster that the program was tested on.
+        stored_->scenario.title = {{{"", "crash-test: " + account->program}}};
         program_ = std::make_unique<ProgramAccount>(*std::move(account));
+    }
     read();
 }
 

@@ -24,7 +24,7 @@ Explanation explain_program(const Explainable& what, const std::string& language
     const Speech say(language);
     Explanation made{.scenario = what.report.scenario,
                      .variant = what.report.variant,
-                     .title = "crash-test: " + account.program,
+                     .title = std::string(what.scenario.title.in(language)),
                      .check = std::string(crash_test_check),
                      .headline = account.headline,
                      .time_zero = what.scenario.came.time_zero,

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <tuple>
-#include <unordered_set>
 #include <utility>
 
 namespace brokerscope::sim::scene {
@@ -14,8 +14,7 @@ namespace brokerscope::sim::scene {
 namespace {
 
 constexpr double unseen_seconds_max = 0.5;
-/// What has left the picture can be the origin of something new for this long: a consumer has a
-/// record for a while before it shows a result.
+/// What has left the picture can be the origin of something new for this long.
 constexpr int absent_beats_max = 24;
 // These are per beat.
 constexpr double fade_step = 0.25;
@@ -40,7 +39,7 @@ double way_length(const Rect& a, const Rect& b) {
 
 /// Equal things, such as two rows for one record, are told apart by their order.
 void make_ids_unique(std::vector<Sprite>& sprites) {
-    std::unordered_set<std::uint64_t> seen(sprites.size());
+    std::set<std::uint64_t> seen;
     for (Sprite& sprite : sprites)
         while (!seen.insert(sprite.id).second) ++sprite.id;
 }
@@ -109,7 +108,8 @@ Motion::Track Motion::start(const Sprite& sprite, std::vector<std::uint64_t>& re
         return *origin;
     }
     Pose pose{sprite.rect, has_begun_ && sprite.kind != Sprite::Kind::frame ? 0.0 : 1.0};
-    if (origin != nullptr) pose = {origin->from.rect, origin->from.opacity};
+    if (origin != nullptr)
+        pose = {origin->from.rect, origin->look.items.empty() ? 0 : origin->from.opacity};
     return {.sprite = sprite, .from = pose, .to = pose};
 }
 
@@ -223,7 +223,7 @@ DrawList Motion::frame(DrawList still, std::uint64_t setup) {
     if (!has_begun_) return still;
 
     // A token that is on its way, or that has left, lies above the rest of the stage.
-    std::unordered_set<std::uint64_t> drawn;
+    std::set<std::uint64_t> drawn;
     std::vector<Item> items;
     items.reserve(still.items.size());
     std::size_t top = 0;

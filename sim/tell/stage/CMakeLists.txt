@@ -5,5 +5,5 @@ brokerscope_library(sim/tell/stage
             close_up_quorum.cpp close_ups.cpp exposure.cpp headline.cpp links.cpp marks.cpp options.cpp pad.cpp parcels.cpp
             rebalance.cpp recorded_source.cpp replica_cell.cpp replica_layers.cpp routes.cpp scoreboard.cpp source.cpp
             stage.cpp tested_program.cpp tools.cpp transport.cpp
-    DEPENDS sim/tell/scene sim/judge/view sim/scenario core/config core/protocol core/base
+    DEPENDS sim/tell/scene sim/judge/view sim/scenario core/protocol core/base
     LIBRARIES fmt::fmt)

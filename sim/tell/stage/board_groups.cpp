@@ -163,6 +163,17 @@ private:
         const std::vector<Card> cards = cards_in_view(
             pad_, shelf,
             static_cast<std::size_t>(std::max((cell.width + 8) / board_.pitch(), 0.0)));
+        // A record can wait in the consumer for long after its message has gone.
+        if (!cards.empty()) {
+            Rect door = board_.card_at(cell, 0);
+            door.x -= door.width;
+            const scene::SpriteScope unseen(
+                pad_.sketch,
+                {.id = sprite_id("door"),
+                 .rect = door,
+                 .offers = {pad_.record_at(cards.back().node, std::nullopt)}},
+                true);
+        }
         for (std::size_t i = 0; i < cards.size(); ++i) {
             const Rect rect = board_.card_at(cell, i);
             Card card = cards[i];

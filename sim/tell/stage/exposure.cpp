@@ -144,7 +144,9 @@ private:
             if (entry.value.offset < committed || entry.value.node != read.node) break;
             ++repeated;
         }
-        if (repeated > 0 && !is_committing) add(node, Kind::duplicate, repeated);
+        // An automatic commit has only the records of earlier polls.
+        const bool is_covered = is_committing && spec->process.commit.when == When::after;
+        if (repeated > 0 && !is_covered) add(node, Kind::duplicate, repeated);
     }
 
     const Source& source_;

@@ -98,14 +98,19 @@ private:
         }
         if (state_.committed < 0) return;
         line = std::max(line, panel.x + margin - 4);
+        const bool is_beyond =
+            count_ > 0 && state_.committed > account_.records[first_ + count_ - 1].offset + 1;
+        if (is_beyond) line = panel.right();
         const std::string text =
-            pad_.say("Committed offset {}", "已提交偏移量 {}", state_.committed);
+            pad_.say("Committed offset {}", "已提交偏移量 {}", state_.committed) +
+            (is_beyond ? " →" : "");
         const double width = pad_.pill_width(text);
         const Rect pill{std::clamp(line - width / 2, panel.x + 4, panel.right() - width - 4),
                         panel.bottom() - 14, width, 24};
         pad_.sketch.begin(EntityKind::mark, "mark:committed", pill, text,
                           pad_.say("a restart begins here", "重启后从这里开始"));
-        pad_.sketch.line({line, panel.y + 40}, {line, pill.y}, {pad_.theme.good, 2.5});
+        if (!is_beyond)
+            pad_.sketch.line({line, panel.y + 40}, {line, pill.y}, {pad_.theme.good, 2.5});
         pad_.pill(pill, text, pad_.theme.members.front(), {pad_.theme.good, 1.5});
         pad_.sketch.end();
     }

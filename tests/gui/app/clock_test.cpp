@@ -47,9 +47,14 @@ TEST_F(Clock, moves_only_while_the_world_plays) {
 
 TEST_F(Clock, a_pause_lays_nothing_over_the_stage) {
     lines({"key Space", "wait 3s"});
-    const std::string moving = sim::scene::to_text(window.world().stage().list());
+    const sim::scene::DrawList moving = window.world().stage().list();
     line(u"key Space"_s);
-    EXPECT_EQ(sim::scene::to_text(window.world().stage().list()), moving);
+    const sim::scene::DrawList& paused = window.world().stage().list();
+    EXPECT_EQ(paused.entities, moving.entities);
+    // Cards come to rest, but nothing new appears.
+    for (const sim::scene::Item& item : paused.items)
+        EXPECT_GT(std::ranges::count(moving.items, item.text, &sim::scene::Item::text), 0)
+            << item.text;
 }
 
 TEST_F(Clock, says_its_pace_and_a_key_doubles_it) {

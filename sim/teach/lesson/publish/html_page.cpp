@@ -149,7 +149,6 @@ std::string html_of(const Recording& recording, std::string_view language,
     film.shoot(camera, beginning_of(recording).time, recording.end(), stops);
     if (program != nullptr) {
         const std::size_t stop = stops.empty() ? 0 : film.frame_at(stops.front());
-        html.title = "crash-test: " + program->program;
         html.command = "brokerscope gui recording.trace";
         html.scenes.push_back({.text = {{program->headline + " " + program->cause}}, .stop = stop});
         html.takeaway = {{program->fix}};

@@ -57,7 +57,9 @@ TEST(Aiming, a_warning_is_mostly_followed_by_its_harm_and_harm_is_mostly_announc
               {.commit = CommitMode::automatic}}}) {
         const Outcomes outcomes = outcomes_of(trial);
         EXPECT_GT(outcomes.warned_and_harmed, 2 * (outcomes.only_warned + outcomes.only_harmed))
-            << trial.tool << " " << trial.node << " " << trial.score;
+            << trial.tool << " " << trial.node << " " << trial.score << ", warned in vain "
+            << outcomes.only_warned << " times, commit mode "
+            << static_cast<int>(trial.settings.commit);
     }
 }
 

@@ -184,16 +184,18 @@ TEST(SandboxMotion, every_card_of_a_record_comes_from_the_producer_in_one_trip) 
     PlayedSandbox sandbox;
     sandbox.play(0.1);
     const scene::Rect producer = sandbox.still().find("node:producer-1")->bounds;
+    // While it waits in the consumer, its card is not seen. It comes out where it went in.
+    scene::Rect entrance = sandbox.still().find("node:consumer-1")->bounds;
+    entrance = {entrance.x - 30, entrance.y, 60, entrance.height};
     const scene::Rect board{0, 70, stage_size.width, 380};
     std::vector<scene::Point> before;
-    sandbox.play(14, [&](const DrawList& frame) {
+    sandbox.play(30, [&](const DrawList& frame) {
         const std::vector<scene::Point> now = places_of(frame, "#15", board);
         for (const scene::Point place : now)
-            EXPECT_TRUE(producer.contains(place) ||
+            EXPECT_TRUE(producer.contains(place) || entrance.contains(place) ||
                         std::ranges::any_of(
                             before, [&](auto old) { return way_between(old, place) <= way_max; }))
                 << place.x << " " << place.y << " at " << sandbox.screen.sandbox().now().ns;
-        // While the consumer works on it, its card waits unseen.
         before.insert(before.end(), now.begin(), now.end());
     });
     for (const std::string node : {"broker-1", "broker-2", "consumer-1"})
