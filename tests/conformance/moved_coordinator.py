@@ -12,6 +12,7 @@ from pathlib import Path
 
 from confluent_kafka import Consumer, ElectionType, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
+
 from rig.clusters import Kafka, wait_until
 
 OFFSETS = "__consumer_offsets"

@@ -16,7 +16,8 @@ def api(orders):
 
 
 def test_fewer_results_than_input_pass_only_with_their_count(project, orders):
-    words = [*orders, *OUT, *project.trial("kill-before", "Fetch"), "--", "python3", "drops_last.py"]
+    trial = project.trial("kill-before", "Fetch")
+    words = [*orders, *OUT, *trial, "--", "python3", "drops_last.py"]
     done = project.search(*words)
     assert (done.returncode, done.stdout.splitlines()[0]) == (1, "5 in, 3 out")
     assert "2 have no result" in done.stdout
@@ -29,7 +30,8 @@ def test_fewer_results_than_input_pass_only_with_their_count(project, orders):
 
 def test_a_failover_does_not_expire_a_running_member(project, orders):
     trial = project.trial("failover", "Produce", topic="invoices")
-    failure = project.failure(*orders, "--topic", "invoices", *trial, "--", "python3", "acks_one.py")
+    words = [*orders, "--topic", "invoices", *trial]
+    failure = project.failure(*words, "--", "python3", "acks_one.py")
     assert "acks=all" in failure["fix"]
     assert "order-1" in failure["differences"][0]["missing"][0]
 

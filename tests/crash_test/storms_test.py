@@ -22,7 +22,8 @@ def test_the_shortest_budget_tries_each_fault_early_and_late(project):
     tried = Counter((one["fault"], one["step"]) for one in passed)
     messages = ["lose-request", "lose-response", "retriable-error", "fatal-error", "failover"]
     for fault in [*messages, "kill-before", "kill-after"]:
-        assert all(tried[fault, step] for step in ("JoinGroup", "SyncGroup", "OffsetFetch", "Fetch"))
+        for step in ("JoinGroup", "SyncGroup", "OffsetFetch", "Fetch"):
+            assert tried[fault, step] >= 1, (fault, step)
     for fault in [*messages, "kill-before", "terminate", "pause", "rebalance", "broker-down"]:
         assert tried[fault, "OffsetCommit"] >= 2, fault
     assert sum(one["part"] is not None for one in passed) > 4 * report["storms"] > 0

@@ -13,6 +13,7 @@ std::vector<std::string> describe_doubts(const SearchResult& result, const Speec
     std::vector<std::string> doubts;
     if (result.verdict() != SearchVerdict::inconclusive) return doubts;
     std::vector<std::size_t> counts;
+    counts.reserve(result.reference.size());
     for (const ReferenceResult& one : result.reference) counts.push_back(one.items.size());
     for (const ReferenceResult& one : result.reference) {
         if (!one.is_short) continue;

@@ -146,9 +146,9 @@ private:
                       Remedy::check_sends);
         if (is_shared())
             return of(
-                say_("The program accepted the record before it had finished it. With implicit "
+                say_("The program accepted records before it had finished them. With implicit "
                      "acknowledgment, every poll() accepts the records of the previous one.",
-                     "程序在处理完消息之前就确认了它。使用隐式确认时，每次 poll() "
+                     "程序在处理完消息之前就确认了它们。使用隐式确认时，每次 poll() "
                      "都会确认上一次取到的消息。"),
                 say_("Finish the records before the next poll() or commitSync(), or set "
                      "share.acknowledgement.mode=explicit and acknowledge each one after its work.",

@@ -55,9 +55,9 @@ void Trial::begin_part() {
     is_injected_ = has_skipped_leftovers_ = false;
     const auto fault = std::ranges::find(plan_.faults, part_, &Fault::part);
     if (fault != plan_.faults.end()) fault_ = *fault;
-    if (fault_ && fault_->step.is_starting())
+    if (fault != plan_.faults.end() && fault->step.is_starting())
         for (Instance& instance : instances_)
-            if (instance.service == fault_->step.service) kill(instance);
+            if (instance.service == fault->step.service) kill(instance);
     if (is_fault_at("Fetch") && part_ > 1)
         part_due_ = clock_now() + next_fetch_max;
     else
