@@ -16,7 +16,7 @@ import pytest
 )
 def test_two_releases_are_told_apart(project, program, defective, fixed):
     words = [*project.orders(20), "--topic", "orders:2", "--at-least-once", "cmd:cat out.txt"]
-    words += ["--topic", "invoices", "--jobs", "4"]
+    words += ["--topic", "invoices", "--jobs", "6"]
     for release, verdict in ((defective, "failed"), (fixed, "passed")):
         manifest, packages = project.write("requirements.txt", release), project.folder / "packages"
         subprocess.run([project.root / ".ci/install", "python", manifest, packages], check=True)

@@ -157,6 +157,8 @@ void Trial::write_input() {
 }
 
 void Trial::write_file_input(const std::string& topic) {
+    // Its leader may be cut off right now. It is still due afterward.
+    if (target_ && is_injected_ && is_fault(FaultKind::failover)) return;
     std::vector<StoredRecord> records = spec_.inputs.at(topic);
     if (const auto written = produce(server_, topic, records); !written)
         end_early(Ending::cannot_serve, written.error());

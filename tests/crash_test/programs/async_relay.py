@@ -1,4 +1,4 @@
-"""Correct, with aiokafka: it sends each order on and stores it, and only then commits."""
+"""Loses nothing, with aiokafka: it sends orders on, and commits them in the same transaction."""
 
 import asyncio
 import os
@@ -10,15 +10,17 @@ from aiokafka import AIOKafkaConsumer, AIOKafkaProducer
 async def main():
     servers = {"bootstrap_servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
     settings = {"group_id": "billing", "enable_auto_commit": False, "auto_offset_reset": "earliest"}
-    async with (
-        AIOKafkaProducer(**servers, enable_idempotence=True) as p,
-        AIOKafkaConsumer("orders", **servers, **settings) as c,
-    ):
-        async for m in c:
-            await p.send_and_wait("invoices", m.value)
-            with Path("out.txt").open("ab") as file:
-                file.write(m.value + b"\n")
-            await c.commit()
+    p = AIOKafkaProducer(**servers, transactional_id="billing")
+    await p.start()
+    c = AIOKafkaConsumer("orders", **servers, **settings)
+    await c.start()
+    while True:
+        for partition, batch in (await c.getmany(timeout_ms=200, max_records=7)).items():
+            async with p.transaction():
+                await asyncio.gather(*[await p.send("invoices", m.value) for m in batch])
+                with Path("out.txt").open("ab") as file:
+                    file.write(b"".join(m.value + b"\n" for m in batch))
+                await p.send_offsets_to_transaction({partition: batch[-1].offset + 1}, "billing")
 
 
 asyncio.run(main())
