@@ -64,7 +64,7 @@ def test_repeating_a_trial_keeps_the_files_of_the_user(project):
     words = ["two.yaml", "--out", "out", *trial, "--", "python3", "unchecked.py"]
     folder = project.failure(*words)["folder"]
     assert project.failure(*words)["folder"] == folder
-    notes = project.write(f"{folder}/work/notes.md", "mine")
+    notes = project.write(f"{folder}/work/remarks.txt", "mine")
     assert project.failure(*words)["folder"] != folder
     assert notes.read_text() == "mine"
 
