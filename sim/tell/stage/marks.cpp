@@ -60,12 +60,13 @@ void Marks::centered_badge(Point center, double width, std::initializer_list<std
 std::optional<Rect> Marks::free_place(Rect wanted, double reach) const {
     constexpr double gap = 1.5;
     std::vector<Rect> near;
-    std::ranges::copy_if(uncovered, std::back_inserter(near),
-                         [all = wanted.inset(-reach)](Rect one) { return one.intersects(all); });
+    const auto is_near = [all = wanted.inset(-reach)](Rect one) { return one.intersects(all); };
+    std::ranges::copy_if(uncovered, std::back_inserter(near), is_near);
     const auto is_free = [&](Rect place) {
         return std::ranges::none_of(near, [&](Rect one) { return one.intersects(place); });
     };
     if (is_free(wanted)) return wanted;
+    std::ranges::copy_if(labels, std::back_inserter(near), is_near);
     // The nearest free place touches an obstacle on each axis along which it has moved.
     std::vector<double> lefts{wanted.x};
     std::vector<double> tops{wanted.y};

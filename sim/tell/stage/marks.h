@@ -106,6 +106,8 @@ struct Marks {
     std::string_view language;
     std::function<bool(std::string_view id)> is_refused;  ///< of a button; may be empty
     std::vector<Rect> uncovered;                          ///< names, pills and messages
+    /// Those of records. A message may pass over one, but does not step aside onto it.
+    std::vector<Rect> labels;
 };
 
 /// Empty if none does.

@@ -136,6 +136,7 @@ void Pad::card(Rect rect, const Card& card) {
         begin(id.starts_with("record:") ? EntityKind::record : EntityKind::mark, id, rect,
               source.record_name(card.record, card.node), std::move(state));
     card_face(rect, card);
+    labels.push_back({rect.x, rect.centre().y - 7, rect.width, 14});
     sketch.end();
 }
 
