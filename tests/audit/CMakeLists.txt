@@ -3,7 +3,7 @@ if(NOT DEBIAN_PYTHON)
     return()
 endif()
 
-foreach(part peers readers repositories verdicts)
+foreach(part advice fixes inventory peers readers repositories verdicts)
     add_test(NAME audit.${part}
         COMMAND ${DEBIAN_PYTHON} -B -m pytest -q -rP -p no:cacheprovider ${CMAKE_CURRENT_SOURCE_DIR}/${part}_test.py)
     set_tests_properties(audit.${part} PROPERTIES

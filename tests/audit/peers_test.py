@@ -111,8 +111,7 @@ def test_sarif_fits_its_schema(audit):
         schema = json.load(archive.extractfile("package/lib/schemas/sarif-2.1.0-rtm.5.json"))
     audit.write({"p.properties": "# brokerscope:ignore acks-not-all metrics\nacks=1"})
     words = f"p.properties '{HERE}/files' --faults one-broker --runs 4"
-    audit(words + " --write-baseline known")
-    audit(words + " --baseline known --sarif sarif")
+    audit(words + " --sarif sarif")
     report = json.loads(Path("sarif").read_text())
     assert len(report["runs"][0]["results"]) > 10
     jsonschema.validate(report, schema)
@@ -128,5 +127,6 @@ def test_800_topics_and_20_services(audit):
         values = f"producer.acks: {1 if n % 4 == 0 else 'all'}, consumer.max-poll-records: {n + 5}"
         audit.write({f"service-{n}/application.yml": f"spring.kafka: {{{values}}}"})
     started = time.monotonic()
-    assert audit(". --require at-least-once", code=1).startswith("FAIL: 9 of 60 units")
+    report = audit(". --require at-least-once", code=1)
+    assert report.startswith("FAIL: 5 of 20 applications and 4 of 40 folders of topics can lose")
     print(f"{time.monotonic() - started:.0f} s")

@@ -1,20 +1,19 @@
 """Each case of platforms.txt: files, and the units and values that `--list` must show."""
 
-import re
 from pathlib import Path
 
 import pytest
+from conftest import cases_in
 
-CASES = (Path(__file__).parent / "platforms.txt").read_text().split("\n#### ")[1:]
+CASES = cases_in("platforms.txt")
 
 
-@pytest.mark.parametrize("case", CASES, ids=lambda case: case.splitlines()[0])
+@pytest.mark.parametrize("title", CASES)
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
-def test_effective_values(audit, case, encoding):
-    files, *expected = case.strip().split("\n=> ")
-    title, *parts = re.split(r"\n== (.*)\n", files)
-    audit.write({name: text + "\n" for name, text in zip(parts[::2], parts[1::2], strict=True)})
-    for name in parts[::2]:
+def test_effective_values(audit, title, encoding):
+    files, expected = CASES[title]
+    audit.write(files)
+    for name in files:
         newline = "\n" if encoding == "utf-8" else "\r\n"
         Path(name).write_text(Path(name).read_text(), encoding, newline=newline)
     found = audit.values(". " + title.partition(" | ")[2])

@@ -21,7 +21,7 @@ def test_a_baseline_survives_edits_and_hides_nothing_new(audit):
     audit.write({"a/application.properties": "\n\n" + BAD})
     assert "that you have accepted" in audit(". --baseline known.json" + GATE)
     audit.write({"b/application.properties": BAD})
-    assert "FAIL: 1 of 2 units" in audit(". --baseline known.json" + GATE, code=1)
+    assert "FAIL: 1 of 2 applications" in audit(". --baseline known.json" + GATE, code=1)
     audit(". --baseline known.json --unit a" + GATE)
 
 

@@ -35,6 +35,7 @@ struct AuditFlags {
     std::vector<std::string> profiles;
     std::vector<std::string> definitions;
     bool lists = false;
+    bool initializes = false;
     audit::AuditOptions options{.workers = workers_of_this_machine()};
 };
 
@@ -73,7 +74,8 @@ std::expected<audit::ScanPlan, std::string> plan_audit(const AuditFlags& flags,
     }
     auto units = config_files::resolve_units(
         paths.sources,
-        {read, flags.client, paths.root(), std::bind_front(&AuditedPaths::open, &paths)});
+        {read, flags.client, paths.root(), std::bind_front(&AuditedPaths::open, &paths),
+         !flags.excluded.empty() || !flags.profiles.empty() || !paths.has_folder()});
     if (!units) return std::unexpected(units.error());
     return audit::ScanPlan::make(*std::move(units), std::move(options),
                                  !paths.has_folder() && flags.servers.empty(), flags.unit);
@@ -139,6 +141,31 @@ std::expected<audit::Baseline, std::string> read_baseline(const AuditFlags& flag
     return text ? audit::parse_baseline(*text) : std::unexpected(text.error());
 }
 
+int write_audit_file(const Common& common, AuditFlags flags) {
+    if (flags.paths.empty()) flags.paths = {"."};
+    std::error_code error;
+    if (flags.paths.size() > 1 || !std::filesystem::is_directory(flags.paths.front(), error)) {
+        complain("--init needs one folder, such as \".\"");
+        return exit_bad_input;
+    }
+    const std::string path =
+        config_files::path_from(flags.paths.front() + "/", config_files::audit_file_name);
+    if (std::filesystem::exists(std::filesystem::symlink_status(path, error))) {
+        report_problem(path + " exists already, and --init never replaces it");
+        return exit_bad_input;
+    }
+    const auto plan = plan_audit(flags, flags.options);
+    if (!plan) {
+        complain(plan.error());
+        return exit_bad_input;
+    }
+    if (!write_output_file(path, plan->audit_file())) return exit_bad_input;
+    if (!common.quiet && !common.json)
+        print(fmt::format("Wrote {}. Fill in what the audit cannot know, and commit it.\n",
+                          core::printable(path)));
+    return exit_ok;
+}
+
 int run_audit(const Common& common, const AuditFlags& flags) {
     const auto baseline = read_baseline(flags);
     if (!baseline) {
@@ -199,9 +226,15 @@ void add_scan_options(CLI::App& command, AuditFlags& flags) {
                        "Write the findings to this file, for --baseline");
     // A gate must not pass because nothing was simulated.
     list->excludes("--require", "--sarif", "--junit", "--write-baseline", "--html", "--save");
+    CLI::Option* init =
+        command.add_flag("--init", flags.initializes,
+                         "Write brokerscope.audit.yaml with a row for each application");
+    init->excludes("--require", "--sarif", "--junit", "--write-baseline", "--html", "--save",
+                   "--list", "--unit", "--topic");
     CLI::Option* live =
         command.add_option("--bootstrap-server", flags.servers,
                            "Read a live cluster at HOST:PORT; nothing in it is changed");
+    init->excludes(live);
     command
         .add_option("--command-config", flags.command_config,
                     "Client properties with its TLS and SASL settings")
@@ -263,7 +296,9 @@ void add_audit(CLI::App& app, const Common& common, int& exit) {
         ->check(CLI::Range(1, 1024))
         ->capture_default_str();
     add_scan_options(*command, *flags);
-    command->callback([&common, &exit, flags] { exit = run_audit(common, *flags); });
+    command->callback([&common, &exit, flags] {
+        exit = flags->initializes ? write_audit_file(common, *flags) : run_audit(common, *flags);
+    });
 }
 
 }  // namespace brokerscope::sim::cli

@@ -235,9 +235,8 @@ private:
             if ((needs_consumer || !gap.only_consumer) && std::ranges::count(keys, gap.key) == 0)
                 keys.push_back(gap.key);
         if (keys.empty()) return {};
-        return say_("nothing was found, but the runs lack {}; --ignore {} accepts that",
-                    "未发现问题，但模拟中缺少 {}；可用 --ignore {} 接受这一点", say_.list(keys),
-                    fmt::format("{}", fmt::join(keys, ",")));
+        return say_("nothing was found, but the runs lack {}", "未发现问题，但模拟中缺少 {}",
+                    say_.list(keys));
     }
 
     std::string consumer_error() const {

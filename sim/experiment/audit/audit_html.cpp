@@ -28,6 +28,7 @@ table { border-collapse: separate; border-spacing: 4px; width: 100%; }
 th, td { padding: .45rem .6rem; text-align: center; border-radius: 6px; }
 thead th { vertical-align: top; }
 tbody th { text-align: left; padding-left: 0; }
+.inventory th, .inventory td { text-align: left; padding: .3rem .6rem; }
 table small { display: block; font-size: .78rem; }
 td a { color: inherit; display: block; text-decoration: none; }
 td a small { text-decoration: underline; }
@@ -132,6 +133,20 @@ std::string html_details(const Audit& audit, const Wording& say, std::string_vie
     return html;
 }
 
+std::string html_inventory(const Scan& scan) {
+    constexpr std::array classes{"yes", "unknown", "no", "no", "faint"};
+    std::string html;
+    for (const auto& [cells, verdict] : inventory_table(scan, true))
+        html += verdict
+                    ? fmt::format(
+                          "<tr><td>{}</td><td>{}</td><td>{}</td><td class=\"{}\">{}</td></tr>\n",
+                          xml_text(cells[0]), xml_text(cells[1]), xml_text(cells[2]),
+                          classes.at(static_cast<std::size_t>(*verdict)), xml_text(cells[3]))
+                    : fmt::format("<tr><th>{}</th></tr>\n", fmt::join(cells, "</th><th>"));
+    return html.empty() ? ""
+                        : "<div class=\"table inventory\"><table>\n" + html + "</table></div>\n";
+}
+
 }  // namespace
 
 std::string to_html(const Scan& scan) {
@@ -145,6 +160,7 @@ std::string to_html(const Scan& scan) {
     html += fmt::format("<p class=\"verdict {}\">{}</p>\n",
                         class_of(holds ? std::optional(!*holds) : std::nullopt),
                         xml_text(verdict_of(scan)));
+    html += html_inventory(scan);
     for (const SummaryItem& item : summary_items(scan, {})) {
         html +=
             fmt::format("<article><h2><span class=\"{}\">{}</span> <small>{}</small></h2><p>{}</p>",
@@ -153,6 +169,8 @@ std::string to_html(const Scan& scan) {
         for (const std::string& fix : item.fixes)
             html += fmt::format("<p>{}<code><b>{}</b></code></p>", say("Fix: ", "修改："),
                                 xml_text(fix));
+        for (const std::string& advice : item.advice)
+            html += fmt::format("<p><code>{}</code></p>", xml_text(advice));
         html += "</article>\n";
     }
     for (const std::string& line : closing_lines(scan, false))

@@ -1,4 +1,4 @@
-// The results of an audit for programs: JSON, SARIF, JUnit XML and baselines.
+// The results of an audit for programs: JSON, JUnit XML and baselines.
 
 #include "sim/experiment/audit/summary.h"
 #include "sim/scenario/config_files/text.h"
@@ -73,27 +73,28 @@ Json json_of(const Audit& audit, const Scan& scan, std::string_view unit) {
     return json;
 }
 
-std::string message_of(const Problem& problem, const Wording& say) {
-    std::string text =
-        fmt::format("{}{}: {}", problem.unit,
-                    problem.topic.empty() ? "" : ", topic " + problem.topic, problem.text);
-    if (!problem.fix.empty())
-        text += say(" Fix: {}", " 修改：{}",
-                    fmt::format("{}", fmt::join(fixes_of(problem, say), "; ")));
-    return text;
+Json json_of(const Scan& scan, const InventoryRow& row) {
+    constexpr std::array kinds{"application", "cluster", "development-cluster", "topics", "file"};
+    constexpr std::array links{"", "label", "deployment", "audit-file", "command-line"};
+    constexpr std::array verdicts{"fail", "not-judged", "accepted", "pass", "not-audited"};
+    const RowResult result = result_of(scan, row);
+    Json json{{"name", row.name},
+              {"kind", kinds.at(static_cast<std::size_t>(row.kind))},
+              {"library", or_null(row.library)},
+              {"clusters", row.clusters},
+              {"linked_by", Json::array()},
+              {"verdict", verdicts.at(static_cast<std::size_t>(result.verdict))},
+              {"reason", or_null(result.reason)},
+              {"units", row.units}};
+    for (const config_files::Link link : row.links)
+        json["linked_by"].push_back(links.at(static_cast<std::size_t>(link)));
+    return json;
 }
 
-std::string uri_of(std::string_view path) {
-    std::string uri = path.starts_with('/') ? "file://" : "";
-    if (path.find(":/") == 1) {  // a drive of Windows
-        uri = fmt::format("file:///{}", path.substr(0, 2));
-        path.remove_prefix(2);
-    }
-    for (const char& c : path)
-        uri += config_files::is_alphanumeric({&c, 1}, "/._-~")
-                   ? std::string(1, c)
-                   : fmt::format("%{:02X}", static_cast<unsigned char>(c));
-    return uri;
+Json advice_of(const Scan& scan, const Problem& problem) {
+    if (problem.entry.empty()) return {};
+    const InventoryRow& row = scan.rows.at(problem.source_row);
+    return {{"section", row.section()}, {"row", row.name}, {"add", problem.entry}};
 }
 
 }  // namespace
@@ -124,8 +125,13 @@ std::string to_json(const Scan& scan) {
              {"fix", json_of(one.fix)},
              {"key", or_null(one.key)},
              {"scenario", or_null(finding != nullptr ? finding->scenario_path : "")},
-             {"accepted", one.is_accepted()}});
+             {"accepted", one.is_accepted()},
+             {"row", scan.rows.at(one.row).name},
+             {"advice", advice_of(scan, one)}});
     }
+    json["inventory"] = Json::array();
+    for (const InventoryRow& row : scan.rows)
+        if (row.is_listed) json["inventory"].push_back(json_of(scan, row));
     json["units"] = Json::array();
     json["defects"] = Json::array();
     for (const UnitAudit& one : scan.audits) {
@@ -136,40 +142,6 @@ std::string to_json(const Scan& scan) {
     return dumped(json);
 }
 
-std::string to_sarif(const Scan& scan) {
-    Json run{{"tool", {{"driver", {{"name", "Brokerscope"}, {"rules", Json::array()}}}}},
-             {"results", Json::array()}};
-    run["invocations"].push_back({{"executionSuccessful", scan.is_complete}});
-    std::set<std::string> rules;
-    for (const Problem& one : scan.problems) {
-        if (rules.insert(one.rule).second)
-            run["tool"]["driver"]["rules"].push_back(
-                {{"id", one.rule},
-                 {"shortDescription", {{"text", one.finding.empty() ? one.rule : one.text}}}});
-        Json result{{"ruleId", one.rule},
-                    {"level", one.level == Problem::Level::warning ? "warning" : "error"}};
-        // Brackets would start a link.
-        std::string text;
-        for (const char c : message_of(one, {scan.language}))
-            text.append(c == '[' || c == ']' ? "\\" : "").push_back(c);
-        result["message"]["text"] = text;
-        result["locations"][0]["physicalLocation"] = {
-            {"artifactLocation", {{"uri", uri_of(one.origin.file)}}},
-            {"region", {{"startLine", std::max(one.origin.line, 1)}}}};
-        result["partialFingerprints"]["cause/v1"] =
-            fmt::format("{} {} {} {}", one.rule, one.unit, one.topic, one.key);
-        result["suppressions"] = Json::array();
-        if (one.is_in_baseline) result["suppressions"].push_back({{"kind", "external"}});
-        if (!one.suppressed_because.empty())
-            result["suppressions"].push_back(
-                {{"kind", "inSource"}, {"justification", one.suppressed_because}});
-        run["results"].push_back(std::move(result));
-    }
-    return dumped({{"$schema", "https://json.schemastore.org/sarif-2.1.0.json"},
-                   {"version", "2.1.0"},
-                   {"runs", Json::array({run})}});
-}
-
 std::string to_junit(const Scan& scan) {
     std::string cases;
     std::map<std::string_view, int> counts;
@@ -178,7 +150,7 @@ std::string to_junit(const Scan& scan) {
         for (const Problem& one : scan.problems)
             if (one.unit == unit && one.fails())
                 lines.push_back(junit_text(place_of(one.origin) + ": " + one.rule + ": " +
-                                           message_of(one, {scan.language})));
+                                           message_of(scan, one)));
         cases += fmt::format(R"(  <testcase classname="audit" name="{}">)", junit_text(unit));
         if (!lines.empty()) {
             const std::string_view element = scan.holds({}, unit) == false ? "failure" : "error";

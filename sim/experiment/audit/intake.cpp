@@ -60,10 +60,9 @@ std::string invalid_value_message(const Setting& setting, std::string why) {
         (why.contains(setting.value) && setting.value.size() > 8))
         why = "invalid value";
     if (setting.value.starts_with('"')) why += ". Quotes are part of the value; remove them";
-    return fmt::format("{}: {}: {}.{} To audit without this setting, add --ignore {}.",
-                       core::printable(place_of(setting.origin)), setting.origin.spelling, why,
-                       setting.value.contains('#') ? " A comment must be on its own line." : "",
-                       setting.name);
+    return fmt::format("{}: {}: {}.{}", core::printable(place_of(setting.origin)),
+                       setting.origin.spelling, why,
+                       setting.value.contains('#') ? " A comment must be on its own line." : "");
 }
 
 void take_in_client(IntakeBuilder& builder, SetupPart& part) {
@@ -215,7 +214,9 @@ IntakeBuilder::Use IntakeBuilder::add_setting(SetupPart& part, const ConfigFile&
     if (found.kind == SettingKind::unknown) {
         const std::string_view meant =
             scenario::nearest(setting.name, scenario::known_setting_names(part.role, part.profile));
-        if (!meant.empty() && !is_setting_anywhere(setting.name))
+        // Confluent Server and plugins have settings that Kafka does not.
+        if (!meant.empty() && !meant.ends_with('.') && !setting.name.starts_with("confluent.") &&
+            !is_setting_anywhere(setting.name))
             meant_.try_emplace(setting.origin.spelling, meant);
         return Use::unknown;
     }
@@ -269,13 +270,18 @@ void IntakeBuilder::check_placeholders(const SetupPart& part, const ConfigFile& 
             !is_replaced(name) && !is_replaced(found.name) &&
             !is_among(name, {"group.instance.id", "num.partitions"});
         if (!is_structure && !matters) continue;
-        add_gap(
-            name, placeholder.origin,
-            placeholder.variable == "…" || placeholder.variable.starts_with("each.")
-                ? say("{} is computed", "{} 由表达式算出", placeholder.origin.spelling)
-                : say("{} is unknown; add --define {}=VALUE", "{} 未知；请加上 --define {}=VALUE",
-                      placeholder.origin.spelling, placeholder.variable),
-            part.role == ConfigRole::consumer);
+        const std::string& key = placeholder.origin.spelling;
+        const bool is_computed =
+            placeholder.variable == "…" || placeholder.variable.starts_with("each.");
+        const bool can_be_stated =
+            found.kind == SettingKind::modeled || name == "replication.factor";
+        add_gap(name, placeholder.origin,
+                is_computed ? say("{} is computed", "{} 由表达式算出", key)
+                            : say("{} is unknown, because {} has no value",
+                                  "{} 未知，因为 {} 没有值", key, placeholder.variable),
+                part.role == ConfigRole::consumer,
+                can_be_stated ? fmt::format("settings: {{{}: VALUE}}", name) : "",
+                is_computed ? "" : fmt::format("--define {}=VALUE", placeholder.variable));
     }
 }
 
@@ -283,15 +289,20 @@ bool IntakeBuilder::check_unknowns(const ConfigFile& file) {
     bool has_one = false;
     for (const config_files::Unknown& unknown : file.unknowns)
         if (unknown.topic.empty() || unknown.topic == result.setup.topic_name)
-            has_one |= add_gap(unknown.key, unknown.origin, say(unknown.why));
+            has_one |=
+                add_gap(unknown.key, unknown.origin, say(unknown.why), false, unknown.entry) &&
+                !unknown.keeps_defaults;
     return has_one;
 }
 
 bool IntakeBuilder::add_gap(const std::string& key, const config_files::Origin& origin,
-                            std::string text, bool only_consumer) {
+                            std::string text, bool only_consumer, std::string entry,
+                            std::string option) {
     if (is_waived(key, origin.spelling)) return false;
     if (std::ranges::find(result.gaps, text, &Gap::text) == result.gaps.end())
-        result.gaps.push_back({key, origin, std::move(text), only_consumer});
+        result.gaps.push_back({key, origin, std::move(text), only_consumer,
+                               entry.empty() ? entry_to_accept(key) : std::move(entry),
+                               std::move(option)});
     return true;
 }
 

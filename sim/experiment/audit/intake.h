@@ -25,11 +25,11 @@ public:
     /// Records a gap if `file` has a placeholder without a value for a setting of `part` that
     /// matters.
     void check_placeholders(const SetupPart& part, const ConfigFile& file);
-    /// Records gaps for what `file` could not read. Returns whether there is one.
+    /// Records gaps for what `file` could not read. Returns whether one may replace a default.
     bool check_unknowns(const ConfigFile& file);
     /// Returns false if the user has waived the key.
     bool add_gap(const std::string& key, const config_files::Origin& origin, std::string text,
-                 bool only_consumer = false);
+                 bool only_consumer = false, std::string entry = {}, std::string option = {});
     bool has_gap(std::string_view key) const {
         return std::ranges::count(result.gaps, key, &Gap::key) > 0;
     }

@@ -140,8 +140,9 @@ private:
             if (setup_.topic.file != nullptr &&
                 setup_.topic.file->kind != config_files::FileKind::topics)
                 builder_.add_gap(name, builder_.result.origin,
-                                 say_("{} is the cluster's; add a file with the brokers' settings",
-                                      "{} 由集群决定；请加上 broker 的配置文件", name));
+                                 say_("{} is the cluster's, and nothing links this topic to one",
+                                      "{} 由集群决定，而该 topic 没有关联任何集群", name),
+                                 false, "cluster: CLUSTER");
             return;
         }
         const auto set = setup_.broker.values.find(name);

@@ -236,6 +236,8 @@ std::vector<Remedy> remedies_for(const Setup& setup, Question question, scenario
         list.add_replication();
         if (question != Question::loss) list.add("offsets-replication");
         list.add_durable_commit();
+    } else if (setup.producer.get("acks") == "0") {
+        list.add("acks-all");  // a send counts as done before it has left the client's machine
     }
     if (question != Question::loss && question != Question::skipped && setup.is_transactional())
         list.add("read-committed");

@@ -55,11 +55,7 @@ public:
                      "exactly-once 只针对从 topic 到 topic，不包括业务效果"));
         const bool has_error = std::ranges::any_of(problems_, &Problem::fails);
         for (const Gap& gap : intake_.gaps)
-            add_doubt(gap.text + (gap.text.contains("--define")
-                                      ? ""
-                                      : say_(" (--ignore {} accepts this)",
-                                             "（可用 --ignore {} 接受）", gap.key)),
-                      gap.key, gap.origin);
+            add_doubt(gap.text, gap.key, gap.origin, gap.entry, gap.option);
         for (const Finding& finding : result.findings) {
             if (weight(finding) != Weight::error) continue;
             if (!finding.possible && (!result.is_complete || (!finding.is_only_gaps && !has_error)))
@@ -70,7 +66,7 @@ public:
                 !remedies_for(intake_.setup, finding.question, finding.model, say_).empty())
                 add_doubt(say_("no run lost a record, but there is no guarantee, because {}",
                                "没有运行丢失消息，但并无保证，因为 {}", finding.reason),
-                          "guarantee", intake_.origin);
+                          "guarantee", intake_.origin, entry_to_accept("guarantee"));
             else if (finding.question == Question::skipped && !intake_.skip_risks.empty() &&
                      finding.reason.starts_with(intake_.skip_risks.front()))
                 scan_.risks.insert(intake_.skip_risks.begin(), intake_.skip_risks.end());
@@ -86,13 +82,16 @@ private:
         return weight_of(finding, options_, intake_.setup.is_transactional());
     }
 
-    void add_doubt(const std::string& text, std::string key, const config_files::Origin& origin) {
+    void add_doubt(const std::string& text, std::string key, const config_files::Origin& origin,
+                   std::string entry = {}, std::string option = {}) {
         if (std::ranges::count(problems_, text, &Problem::text) == 0)
             problems_.push_back({.level = Level::not_judged,
                                  .rule = "not-judged",
                                  .origin = origin,
                                  .text = text,
-                                 .key = std::move(key)});
+                                 .key = std::move(key),
+                                 .entry = std::move(entry),
+                                 .option = std::move(option)});
     }
 
     Problem& problem_for(const std::string& rule, const Finding& finding, Weight as) {
@@ -163,11 +162,10 @@ private:
         const Audit result = audit(*other, options, searches);
         if (std::ranges::any_of(result.required,
                                 [](const Requirement& one) { return one.holds != true; }))
-            add_doubt(say_("it passes with the Java client, but not with librdkafka; add --client "
-                           "java or --client librdkafka",
-                           "Java 客户端能通过，librdkafka 不能；请加上 --client java 或 --client "
-                           "librdkafka"),
-                      "client", {guessed->path, 1});
+            add_doubt(say_("it passes with the Java client, but not with librdkafka; say whether "
+                           "it uses java or librdkafka",
+                           "Java 客户端能通过，librdkafka 不能；请指明它使用 java 还是 librdkafka"),
+                      "client", {guessed->path, 1}, "library: LIBRARY", "--client LIBRARY");
     }
 
     const Intake& intake_;
@@ -178,6 +176,12 @@ private:
     std::set<std::pair<std::string, std::string>> listed_;
 };
 
+std::string creation_of(const Intake& intake, const std::string& topic, const Wording& say) {
+    return say("No file declares the topic {}, so it is auto-created with replication factor {}.",
+               "没有文件声明 topic {}，因此它会被自动创建，副本数为 {}。", topic,
+               intake.setup.replication_factor);
+}
+
 /// What a verdict rests on, although no file says it.
 void add_assumed_parts(const std::vector<const Setup*>& setups, const Wording& say, Scan& scan) {
     const auto lacks_cluster = [](const Setup* one) {
@@ -187,10 +191,12 @@ void add_assumed_parts(const std::vector<const Setup*>& setups, const Wording& s
         return one->producer.file != nullptr || one->consumer.file != nullptr;
     };
     if (std::ranges::any_of(setups, lacks_cluster))
-        scan.notes.insert(
-            say("Applications were tried on an assumed cluster: 3 replicas, min.insync.replicas=2.",
-                "应用是在假设的集群上测试的：3 个副本，min.insync.replicas=2。"));
-    if (!setups.empty() && std::ranges::none_of(setups, has_client))
+        scan.notes.insert(say(
+            "The assumed cluster has 3 replicas and min.insync.replicas=2. An application is "
+            "tried on it if nothing links it to another.",
+            "假设的集群有 3 个副本，min.insync.replicas=2。没有关联其他集群的应用在它上面测试。"));
+    if (!setups.empty() && std::ranges::none_of(setups, has_client) &&
+        std::ranges::count(scan.rows, RowKind::application, &InventoryRow::kind) == 0)
         scan.notes.insert(say("Clients were not checked. Add their folder or startup logs.",
                               "未检查客户端。请加上它们的目录或启动日志。"));
 }
@@ -201,7 +207,9 @@ Scan ScanPlan::run(const Baseline& baseline) const {
     Scan scan{.language = options_.language,
               .units = units_,
               .problems = unread_,
-              .required = options_.required};
+              .required = options_.required,
+              .rows = rows_,
+              .is_of_named_files = is_of_named_files_};
     AuditOptions options = options_;
     std::set<std::string_view> searched;
     if (options_.go_on)
@@ -214,29 +222,13 @@ Scan ScanPlan::run(const Baseline& baseline) const {
     std::map<std::string, std::size_t> positions;
     std::vector<const Setup*> setups;
     for (const Case& one : cases_) {
-        Audit result = audit(one.intake, options, shared);
-        std::vector<Problem> problems = Causes(one.intake, options, scan).of(result, shared);
-        ASSERT(std::ranges::any_of(problems, &Problem::fails) ||
-                   std::ranges::all_of(result.required,
-                                       [](const Requirement& gate) { return gate.holds == true; }),
-               "a guarantee fails without a cause");
-        searched.insert(one.scenario);
-        setups.push_back(&one.intake.setup);
-        scan.notes.insert(result.warnings.begin(), result.warnings.end());
-        for (const std::string& defect : result.defects)
-            scan.notes.insert(
-                Wording{options.language}("A bug in Brokerscope (please report it): {}",
-                                          "Brokerscope 的缺陷（请报告）：{}", defect));
-        std::string key = one.unit + one.scenario;
-        for (const Problem& problem : problems) key += problem.rule + problem.key;
-        const auto [position, is_new] = positions.try_emplace(key, scan.audits.size());
-        if (is_new) scan.audits.push_back({one.unit, {}, std::move(result)});
-        if (!one.topic.empty()) scan.audits[position->second].topics.push_back(one.topic);
-        for (Problem& problem : problems) {
-            std::tie(problem.unit, problem.topic, problem.audit) =
-                std::tie(one.unit, one.topic, position->second);
-            scan.problems.push_back(std::move(problem));
+        if (one.is_guess) {
+            try_guess(one, options, shared, scan);
+        } else {
+            judge(one, options, shared, scan, positions);
+            setups.push_back(&one.intake.setup);
         }
+        searched.insert(one.scenario);
     }
     add_assumed_parts(setups, {options.language}, scan);
     scan.runs = shared.runs();
@@ -247,17 +239,97 @@ Scan ScanPlan::run(const Baseline& baseline) const {
     return scan;
 }
 
+void ScanPlan::judge(const Case& one, const AuditOptions& options, Searches& searches, Scan& scan,
+                     std::map<std::string, std::size_t>& positions) const {
+    const Wording say{options.language};
+    Audit result = audit(one.intake, options, searches);
+    std::vector<Problem> problems = Causes(one.intake, options, scan).of(result, searches);
+    ASSERT(std::ranges::any_of(problems, &Problem::fails) ||
+               std::ranges::all_of(result.required,
+                                   [](const Requirement& gate) { return gate.holds == true; }),
+           "a guarantee fails without a cause");
+    scan.notes.insert(result.warnings.begin(), result.warnings.end());
+    for (const std::string& defect : result.defects)
+        scan.notes.insert(say("A bug in Brokerscope (please report it): {}",
+                              "Brokerscope 的缺陷（请报告）：{}", defect));
+    std::string key = one.unit + one.scenario;
+    for (const Problem& problem : problems) key += problem.rule + problem.key;
+    const auto [position, is_new] = positions.try_emplace(key, scan.audits.size());
+    if (is_new) scan.audits.push_back({one.unit, {}, std::move(result)});
+    std::vector<std::string>& topics = scan.audits[position->second].topics;
+    if (!one.topic.empty() && std::ranges::count(topics, one.topic) == 0)
+        topics.push_back(one.topic);
+    const ConfigFile& own = one.files->front();
+    for (Problem& problem : problems) {
+        std::tie(problem.unit, problem.topic, problem.audit, problem.row) =
+            std::tie(one.unit, one.topic, position->second, one.row);
+        problem.source_row = row_with(one, problem.origin);
+        const bool is_own = problem.source_row == one.row;
+        if (problem.level == Level::error) {
+            problem.entry = entry_to_accept(problem.rule);
+            if (one.is_created && !is_own)
+                problem.text += say(" ", "") + creation_of(one.intake, one.topic, say);
+        }
+        if (own.kind == config_files::FileKind::code && is_own && !problem.fix.empty() &&
+            problem.fix.front().spelled.line == 0)
+            problem.text +=
+                say(" This is the library's default, and no code was found that changes it.",
+                    "这是客户端库的默认值，没有找到修改它的代码。");
+        scan.problems.push_back(std::move(problem));
+    }
+}
+
+void ScanPlan::try_guess(const Case& one, AuditOptions options, Searches& searches, Scan& scan) {
+    if (std::ranges::any_of(scan.problems, [&](const Problem& known) {
+            return known.row == one.row && known.key == "cluster";
+        }))
+        return;
+    options.explains_all = false;
+    Scan unreported;
+    const Wording say{options.language};
+    for (const Problem& problem : Causes(one.intake, options, unreported)
+                                      .of(audit(one.intake, options, searches), searches)) {
+        // Other rows have the application's own problems, and what is unknown of the cluster.
+        const auto is_same = [&](const Problem& known) {
+            return known.unit == one.unit && known.rule == problem.rule && known.key == problem.key;
+        };
+        if (!problem.fails() || std::ranges::any_of(scan.problems, is_same) ||
+            std::ranges::count(one.intake.gaps, problem.key, &Gap::key) > 0)
+            continue;
+        std::string text =
+            say("nothing links it to \"{}\", but it would not pass there: {}",
+                "它没有关联到“{}”，但在该集群上不会通过：{}", one.cluster, problem.text);
+        if (one.is_created) text += say(" ", "") + creation_of(one.intake, one.topic, say);
+        return scan.problems.push_back({.level = Level::not_judged,
+                                        .rule = "not-judged",
+                                        .unit = one.unit,
+                                        .origin = problem.origin,
+                                        .text = std::move(text),
+                                        .key = "cluster",
+                                        .row = one.row,
+                                        .source_row = one.row,
+                                        .entry = "cluster: CLUSTER"});
+    }
+}
+
 void ScanPlan::accept(Scan& scan, const Baseline& baseline) const {
     for (Problem& problem : scan.problems) {
         if (problem.level == Level::not_judged && problem.key.empty()) continue;
         problem.is_in_baseline =
             baseline.contains({problem.rule, problem.unit, problem.topic, problem.key});
+        const std::string& name = problem.level == Level::not_judged ? problem.key : problem.rule;
+        for (const std::size_t row : {problem.row, problem.source_row})
+            for (const std::string& key : {name, name + "/" + problem.topic})
+                if (const auto reason = rows_[row].accepted.find(key);
+                    reason != rows_[row].accepted.end())
+                    problem.suppressed_because = reason->second;
         for (const config_files::Suppression& one : suppressions_) {
             if (one.rule != problem.rule || one.line != problem.origin.line ||
                 one.file != problem.origin.file)
                 continue;
-            problem.suppressed_because = one.reason;
-            if (one.reason.empty())
+            if (!one.reason.empty())
+                problem.suppressed_because = one.reason;
+            else
                 scan.notes.insert(Wording{scan.language}(
                     "{}: brokerscope:ignore needs a reason after the rule",
                     "{}：brokerscope:ignore 的规则后面需要写明理由", place_of(problem.origin)));

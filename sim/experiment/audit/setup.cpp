@@ -197,6 +197,10 @@ bool Setup::has_racks() const {
     return std::ranges::any_of(brokers, [](const SetupBroker& one) { return !one.rack.empty(); });
 }
 
+std::string entry_to_accept(std::string_view key) {
+    return "accept: " + FlowMap().add(key, "REASON").text();
+}
+
 std::string scenario_text(const Setup& setup, std::string_view id, std::string_view title,
                           std::string_view expect) {
     return fmt::format("scenario: {}\ntitle: {}\nduration: 30min\n{}clients:\n{}{}expect: {}\n", id,

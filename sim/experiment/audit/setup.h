@@ -76,7 +76,12 @@ struct Gap {
     config_files::Origin origin;
     std::string text;
     bool only_consumer = false;  ///< it cannot affect writes
+    std::string entry = {};      ///< as in `Problem`
+    std::string option = {};
 };
+
+/// `accept: {KEY: REASON}`, for the audit file.
+std::string entry_to_accept(std::string_view key);
 
 /// Something that fails already, without any fault.
 struct Outage {

@@ -10,11 +10,14 @@ namespace brokerscope::sim::audit {
 
 namespace {
 
-std::string first_few(std::vector<std::string> items, std::size_t most, const Wording& say) {
-    if (items.size() <= most) return say.list(items);
-    const std::size_t rest = items.size() - most;
-    items.resize(most);
-    return say("{} and {} more", "{} 及另外 {} 个", say.list(items), rest);
+std::string advice_of(const Scan& scan, const Problem& problem) {
+    const Wording say{scan.language};
+    if (problem.level != Problem::Level::not_judged || problem.entry.empty()) return {};
+    if (scan.is_of_named_files && !problem.option.empty())
+        return say("Add {}", "请加上 {}", problem.option);
+    const InventoryRow& row = scan.rows.at(problem.source_row);
+    return say("In {}, under {} > {}: {}", "在 {} 的 {} > {} 下写：{}",
+               config_files::audit_file_name, row.section(), row.name, problem.entry);
 }
 
 /// Equal for problems that one change removes.
@@ -28,14 +31,18 @@ SummaryItem item_of(const Scan& scan, const std::vector<const Problem*>& alike,
                     const TextOptions& options) {
     const Wording say{scan.language};
     const Problem& first = *alike.front();
-    std::set<std::string> units;
+    std::set<std::string> units, advice;
     std::vector<std::string> topics;
     for (const Problem* problem : alike) {
         units.insert(problem->unit);
-        if (!problem->topic.empty()) topics.push_back(problem->topic);
+        advice.insert(advice_of(scan, *problem));
+        if (!problem->topic.empty() && std::ranges::count(topics, problem->topic) == 0)
+            topics.push_back(problem->topic);
     }
+    advice.erase("");
     SummaryItem item{first.level, place_of(first.origin), say("not judged", "无法判定"), first.text,
                      fixes_of(first, say)};
+    item.advice.assign(advice.begin(), advice.end());
     if (first.level != Problem::Level::not_judged)
         item.title = (first.level == Problem::Level::error ? say("error: ", "错误：")
                                                            : say("warning: ", "警告：")) +
@@ -59,7 +66,49 @@ SummaryItem item_of(const Scan& scan, const std::vector<const Problem*>& alike,
     return item;
 }
 
+/// All cells but the last. A cell that would push the verdicts off the screen ends its line.
+std::string aligned_start(const std::vector<TableRow>& table, const TableRow& row) {
+    constexpr std::size_t width_max = 40;
+    std::string text;
+    std::size_t column = 0;
+    for (std::size_t i = 0; i + 1 < row.cells.size(); ++i) {
+        std::size_t width = 0;
+        for (const TableRow& other : table)
+            if (other.cells[i].size() <= width_max) width = std::max(width, other.cells[i].size());
+        column += width + 2;
+        const std::string cell = core::printable(row.cells[i]);
+        text += row.cells[i].size() > width ? cell + "\n" + std::string(column, ' ')
+                                            : fmt::format("{:<{}}  ", cell, width);
+    }
+    return text;
+}
+
+std::string_view style_of(Verdict verdict) {
+    constexpr std::array styles{"1;31", "33", "32", "32", "2"};
+    return styles.at(static_cast<std::size_t>(verdict));
+}
+
 }  // namespace
+
+std::string first_few(std::vector<std::string> items, std::size_t most, const Wording& say) {
+    if (items.size() <= most) return say.list(items);
+    const std::size_t rest = items.size() - most;
+    items.resize(most);
+    return say("{} and {} more", "{} 及另外 {} 个", say.list(items), rest);
+}
+
+std::string message_of(const Scan& scan, const Problem& problem) {
+    const Wording say{scan.language};
+    std::string text =
+        fmt::format("{}{}: {}", problem.unit,
+                    problem.topic.empty() ? "" : ", topic " + problem.topic, problem.text);
+    if (!problem.fix.empty())
+        text += say(" Fix: {}", " 修改：{}",
+                    fmt::format("{}", fmt::join(fixes_of(problem, say), "; ")));
+    if (const std::string advice = advice_of(scan, problem); !advice.empty())
+        text += (text.ends_with('.') ? " " : ". ") + advice;
+    return text;
+}
 
 std::vector<std::string> fixes_of(const Problem& problem, const Wording& say) {
     std::vector<std::string> fixes;
@@ -80,8 +129,10 @@ std::vector<SummaryItem> summary_items(const Scan& scan, const TextOptions& opti
         if (problem.is_accepted()) continue;
         std::size_t position =
             positions.try_emplace(likeness(problem), groups.size()).first->second;
-        // The topics of one unit share an item too, and what is not judged does so across units.
-        if (position == groups.size() && !options.verbose && !problem.topic.empty()) {
+        // The topics of one unit share an item too, and what is not judged does so across units,
+        // as do the files of one chart.
+        if (position == groups.size() && !options.verbose &&
+            (!problem.topic.empty() || problem.key == "chart")) {
             const std::string wider =
                 problem.level == Problem::Level::not_judged
                     ? problem.text
@@ -98,73 +149,34 @@ std::vector<SummaryItem> summary_items(const Scan& scan, const TextOptions& opti
     return items;
 }
 
-std::string verdict_of(const Scan& scan) {
-    const Wording say{scan.language};
-    std::size_t total = 0;
-    for (const UnitAudit& one : scan.audits) total += one.topics.size();
-    const bool by_topic = scan.units.size() == 1 && total > 1;
-    if (!by_topic) total = scan.units.size();
-    std::set<std::string> failed, down, doubtful;
-    for (const Problem& problem : scan.problems) {
-        const std::string& who = by_topic ? problem.topic : problem.unit;
-        if (!problem.fails()) continue;
-        if (problem.level == Problem::Level::error)
-            (problem.breaks.empty() ? down : failed).insert(who);
-        else if (!failed.contains(who) && !down.contains(who))
-            doubtful.insert(who);
-    }
-    std::vector<std::string> broken;
-    for (const std::string& guarantee : scan.required)
-        if (scan.holds(guarantee) == false) broken.push_back(guarantee);
-    std::vector<std::string> parts;
-    const auto add = [&](std::size_t count, const std::string& what) {
-        if (count == 0) return;
-        const std::string who =
-            total == 1       ? say(parts.empty() ? "this configuration" : "it", "该配置")
-            : !parts.empty() ? say("{}", "{} 个", count)
-            : by_topic       ? say("{} of {} topics", "{1} 个 topic 中有 {0} 个", count, total)
-                             : say("{} of {} units", "{1} 个单元中有 {0} 个", count, total);
-        parts.push_back(who + say(" ", "") + what);
-    };
-    add(failed.size(), broken.empty() || say.list(broken) == "at-least-once"
-                           ? say("can lose records", "可能丢失消息")
-                           : say("can break {}", "可能违反 {}", say.list(broken)));
-    add(down.size(),
-        say(down.size() == 1 ? "rejects writes now" : "reject writes now", "现在就会拒绝写入"));
-    add(doubtful.size(),
-        say(doubtful.size() == 1 ? "was not judged" : "were not judged", "无法判定"));
-    const std::string all = fmt::format("{}", fmt::join(parts, say("; ", "；")));
-    if (!failed.empty() || !down.empty()) return say("FAIL: {}.", "不通过：{}。", all);
-    if (!doubtful.empty())
-        return total == 1 ? say("NOT JUDGED: the answer depends on something unknown.",
-                                "无法判定：结果取决于未知的内容。")
-                          : say("NOT JUDGED: {}.", "无法判定：{}。", all);
-    if (scan.audits.empty() || std::ranges::any_of(scan.problems, &Problem::is_accepted))
-        return say("PASS: there is no finding except those that you have accepted.",
-                   "通过：除已接受的问题外，没有其他问题。");
-    std::vector<scenario::FaultModel> models = scan.audits.front().audit.models;
-    if (scan.excludes_power) std::erase(models, scenario::FaultModel::power);
-    const auto is_combined = [](const UnitAudit& one) { return !one.audit.combined.empty(); };
-    return say("PASS: {} held in every run under {}{}.",
-               "通过：{0} 在 {1} 下{2}的每次运行中都成立。",
-               scan.required.empty() ? "at-least-once" : say.list(scan.required),
-               scenario::to_string(models),
-               std::ranges::all_of(scan.audits, is_combined)
-                   ? say(", alone and combined", "（单独及组合）")
-                   : "");
-}
-
 std::vector<std::string> closing_lines(const Scan& scan, bool verbose) {
     const Wording say{scan.language};
-    std::vector<std::string> lines, passed;
-    for (const std::string& unit : scan.units)
-        if (scan.holds({}, unit) == true) passed.push_back(unit);
-    if (scan.units.size() > 1 && !passed.empty())
-        lines.push_back(
-            say("Passed: {}", "通过：{}", first_few(passed, verbose ? SIZE_MAX : 8, say)));
+    std::vector<std::string> lines;
     if (const auto count = std::ranges::count_if(scan.problems, &Problem::is_accepted); count > 0)
+        lines.push_back(say("Findings and unknowns that you have accepted: {}",
+                            "已接受的问题和未知项：{}", count));
+    std::vector<std::string> clusters{std::string(config_files::assumed_cluster)};
+    for (const InventoryRow& row : scan.rows)
+        if (row.kind == RowKind::cluster) clusters.push_back(row.name);
+    const auto is_advised = [&](std::string_view word) {
+        return std::ranges::any_of(scan.problems, [&](const Problem& one) {
+            return one.fails() && advice_of(scan, one).contains(word);
+        });
+    };
+    if (is_advised(": CLUSTER"))
         lines.push_back(
-            say("Accepted by a comment or the baseline: {}", "已通过注释或基线接受：{}", count));
+            clusters.size() > 1
+                ? say("CLUSTER is one of {}.", "CLUSTER 可以是 {}。", first_few(clusters, 8, say))
+                : say("No cluster was found. Add a file with the brokers' settings, or write "
+                      "assumed for CLUSTER.",
+                      "没有找到集群。请加上 broker 的配置文件，或把 CLUSTER 写成 assumed。"));
+    constexpr std::string_view file = config_files::audit_file_name;
+    if (scan.is_of_named_files && is_advised(file))
+        lines.push_back(say("Name {} with the other files.", "请把 {} 与其他文件一起指定。", file));
+    else if (!scan.is_of_named_files && scan.holds() != true)
+        lines.push_back(say(
+            "audit --init writes {}, where accept: {{RULE: REASON}} also accepts an error.",
+            "audit --init 会生成 {}；在其中写 accept: {{RULE: REASON}} 也可以接受错误。", file));
     if (!scan.normal.empty())
         lines.push_back(say("Normal for Kafka: {}.", "Kafka 的常态：{}。",
                             fmt::format("{}", fmt::join(scan.normal, say("; ", "；")))));
@@ -186,6 +198,14 @@ std::string to_text(const Scan& scan, const TextOptions& options) {
                              : core::printable(part);
     };
     std::string text = styled(verdict_of(scan), scan.holds() == true ? "1;32" : "1;31") + "\n\n";
+    const std::vector<TableRow> table = inventory_table(scan, options.verbose);
+    for (const TableRow& row : table) {
+        if (!row.verdict && &row != table.data()) text += "\n";
+        const std::string start = aligned_start(table, row);
+        text += !row.verdict ? styled(start + row.cells.back(), "1")
+                             : start + styled(row.cells.back(), style_of(*row.verdict));
+        text += &row == &table.back() ? "\n\n" : "\n";
+    }
     for (const SummaryItem& item : summary_items(scan, options)) {
         const bool is_error = item.level == Problem::Level::error;
         text += styled(item.place + ": ", "1") + styled(item.title, is_error ? "1;31" : "33") +
@@ -193,6 +213,7 @@ std::string to_text(const Scan& scan, const TextOptions& options) {
         if (!item.fixes.empty())
             text += say("  Fix: ", "  修改：") +
                     styled(fmt::format("{}", fmt::join(item.fixes, "; ")), "1") + "\n";
+        for (const std::string& advice : item.advice) text += "  " + core::printable(advice) + "\n";
         if (!item.replay.empty())
             text += say("  Replay: ", "  重现：") + core::printable(item.replay) + "\n";
     }

@@ -45,7 +45,7 @@ std::string_view to_string(FileKind kind) {
     constexpr auto names = std::to_array<std::string_view>(
         {"broker",       "producer", "consumer",  "client",  "librdkafka", "spring", "compose",
          "strimzi",      "topics",   "snapshot",  "log",     "kubernetes", "helm",   "terraform",
-         "cloud-stream", "quarkus",  "micronaut", "streams", "connect",    "dotnet"});
+         "cloud-stream", "quarkus",  "micronaut", "streams", "connect",    "dotnet", "code"});
     return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -39,6 +39,7 @@ enum class FileKind : std::uint8_t {
     streams,
     connect,
     dotnet,
+    code,  ///< a library's defaults, and literals in source code
 };
 
 /// The enumerator's name.
@@ -50,6 +51,7 @@ struct Origin {
     std::int32_t line = 0;  ///< from 1; 0 for a default of the framework or image
     std::string
         spelling;  ///< the key as written: `KAFKA_CFG_NUM_PARTITIONS`; a YAML path is dotted
+    std::string leaf = {};  ///< in YAML and JSON: the part of the key that is on this line
 };
 
 struct Setting {
@@ -125,10 +127,13 @@ struct Placeholder {
 
 /// Something that can decide the answer, and could not be read.
 struct Unknown {
-    std::string key;  ///< for `--ignore`
+    std::string key;  ///< by which the user can accept it
     Origin origin;
     Sentence why;
-    std::string topic;  ///< if it concerns only that one
+    std::string topic;          ///< if it concerns only that one
+    bool is_unmodeled = false;  ///< its value is known, so a startup log would not help
+    std::string entry = {};     ///< of the audit file, which answers it; empty: it can be accepted
+    bool keeps_defaults = false;  ///< a finding may rest on the library's defaults despite it
 };
 
 /// How a file writes a setting.
@@ -173,6 +178,8 @@ struct ConfigFile {
     /// The versions of Kafka that the file states for its brokers, such as `3.9.1`, `3.9` or `3`.
     Settings versions;
     std::int32_t controllers = 0;  ///< the voters of the quorum; 0 if the file does not say
+    /// For settings that only source code can change: the code for the safe value, by name.
+    std::map<std::string, std::string, std::less<>> safe_code;
 
     bool has_nodes() const { return !brokers.empty() || !controller_nodes.empty(); }
     bool has_clients() const { return producer || consumer; }

@@ -47,7 +47,8 @@ bool image_reads(const Container& service, const Entry& variable) {
                {"broker.id", "node.id", "process.roles", "default.replication.factor",
                 "num.partitions", "offsets.topic.replication.factor", "auto.create.topics.enable",
                 "log.flush.interval.messages", "log.flush.interval.ms", "log.retention.bytes",
-                "log.retention.hours", "log.segment.bytes", "message.max.bytes"});
+                "log.retention.hours", "log.segment.bytes", "message.max.bytes",
+                "transaction.state.log.replication.factor", "transaction.state.log.min.isr"});
 }
 
 /// wurstmeister's KAFKA_CREATE_TOPICS: `name:partitions:replicas[:cleanup.policy],…`.
@@ -94,30 +95,71 @@ void add_assignment(Reading& reading, Settings& settings, const Entry& option) {
     reading.add(settings, name, {name, option.value.substr(sign + 1), option.line, option.file});
 }
 
+/// The start of a script, up to the end of its first command.
+std::string_view first_command(std::string_view script) {
+    script = script.substr(0, script.find_first_of(";&|"));
+    for (std::size_t at = 0; (at = script.find('\n', at + 1)) != std::string_view::npos;)
+        if (!trim(script.substr(0, at)).ends_with('\\') &&
+            !trim(script.substr(at + 1)).starts_with("--"))
+            return script.substr(0, at);
+    return script;
+}
+
+/// `1:2,2:3` lists the brokers of each partition.
+void read_assignment(Reading& reading, Topic& topic, const Entry& option) {
+    const auto assignment = reading.take("replicas", option);
+    if (!assignment) return;
+    std::size_t fewest = SIZE_MAX;
+    for (const std::string_view partition : split(assignment->value, ',')) {
+        std::vector<std::int32_t>& ids = topic.replicas.emplace_back();
+        for (const std::string_view id : split(partition, ':')) {
+            if (!to_count(id)) return reading.fail(option, option.key + ": expected 1:2,2:3");
+            ids.push_back(to_count(id).value_or(0));
+        }
+        fewest = std::min(fewest, ids.size());
+    }
+    topic.replication_factor = {"replication.factor", std::to_string(fewest), assignment->origin};
+}
+
+void read_topic_command(Reading& reading, std::string_view command, const Entry& at) {
+    Topic topic{.block = reading.block_at(at)};
+    Entries options = options_of(command, at);
+    for (Entry& option : options) {
+        // `$$name` is a variable of the script, whose value is not known.
+        if (option.value.starts_with("$$")) option.value.erase(0, 1);
+        if (option.key == "--topic")
+            topic.name = is_topic_name(option.value) ? option.value : "topic";
+    }
+    if (topic.name.empty()) return;
+    reading.topic = topic.name;
+    for (const Entry& option : options) {
+        if (option.key == "--partitions")
+            topic.partitions = reading.take_count("partitions", option);
+        else if (option.key == "--replication-factor")
+            topic.replication_factor = reading.take_count("replication.factor", option);
+        else if (option.key == "--replica-assignment")
+            read_assignment(reading, topic, option);
+        else if (option.key == "--config")
+            add_assignment(reading, topic.settings, option);
+        else if (!is_one_of(option.key, {"--create", "--topic", "--if-not-exists", "--zookeeper",
+                                         "--bootstrap-server", "--command-config"}))
+            reading.unknown(option.key, option,
+                            {fmt::format("the option {} of kafka-topics is not read", option.key),
+                             fmt::format("未读取 kafka-topics 的选项 {}", option.key)});
+    }
+    reading.topic.clear();
+    reading.file.topics.push_back(std::move(topic));
+}
+
 /// Topics that a service creates with `kafka-topics --create`.
 void read_created_topics(Reading& reading, const Container& service) {
     constexpr std::string_view tool = "kafka-topics";
     const std::string_view text = service.command.value;
     for (std::size_t at = text.find(tool); at != std::string_view::npos;) {
         const std::size_t next = text.find(tool, at + 1);
-        const std::string_view command = text.substr(at, next - at);
+        const std::string_view command = first_command(text.substr(at, next - at));
         at = next;
-        if (!command.contains("--create")) continue;
-        Topic topic{.block = reading.block_at(service.command)};
-        for (const Entry& option : options_of(command, service.command)) {
-            // `$$name` is a variable of the script, whose value is not known.
-            const Entry entry{option.key,
-                              option.value.substr(option.value.starts_with("$$") ? 1 : 0),
-                              option.line, option.file};
-            if (entry.key == "--topic")
-                topic.name = is_topic_name(entry.value) ? entry.value : "topic";
-            if (entry.key == "--partitions")
-                topic.partitions = reading.take_count("partitions", entry);
-            if (entry.key == "--replication-factor")
-                topic.replication_factor = reading.take_count("replication.factor", entry);
-            if (entry.key == "--config") add_assignment(reading, topic.settings, entry);
-        }
-        if (!topic.name.empty()) reading.file.topics.push_back(std::move(topic));
+        if (command.contains("--create")) read_topic_command(reading, command, service.command);
     }
 }
 
@@ -160,13 +202,15 @@ void read_broker_service(Reading& reading, const Container& service) {
     for (const Entry& option : options_of(service.command.value, service.command))
         if (option.key == "--override") add_assignment(reading, settings, option);
     // These images start from the server.properties of Kafka's distribution.
-    constexpr std::string_view offsets = "offsets.topic.replication.factor";
     const bool has_stock_file = is_bitnami || service.image.contains("wurstmeister") ||
                                 (service.image.contains("apache/") && settings.empty());
-    if (has_stock_file && find_setting(settings, offsets) == nullptr) {
-        settings.push_back({std::string(offsets), "1", {reading.file.path}});
-        reading.assume("offsets.topic.replication.factor is 1, the default of this image.",
-                       "offsets.topic.replication.factor 取该镜像的默认值 1。");
+    for (const std::string name :
+         {"offsets.topic.replication.factor", "transaction.state.log.replication.factor",
+          "transaction.state.log.min.isr"}) {
+        if (!has_stock_file || !service.missing.empty() || find_setting(settings, name) != nullptr)
+            continue;
+        settings.push_back({name, "1", {reading.file.path}});
+        reading.assume(name + " is 1, the default of this image.", name + " 取该镜像的默认值 1。");
     }
     if (!has_stock_file &&
         !contains_any(service.image, {"apache/", "confluentinc/cp-", "strimzi/"})) {

@@ -19,6 +19,8 @@ struct Container {
     std::optional<Entry> replicas;
     /// Where its application may be: the folder that it is built from, or a mounted ConfigMap.
     std::vector<std::string> sources;
+    /// The Compose project or Kustomize overlay that starts it; empty for its own file.
+    std::string deployment;
 
     void set_image(const YamlNode& node);
     void set_command(const YamlNode& entrypoint, const YamlNode& arguments);

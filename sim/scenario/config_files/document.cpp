@@ -33,7 +33,7 @@ Document::Syntax syntax_of(std::string_view name, std::string_view text) {
     if (name.ends_with(".tf") || name.ends_with(".tfvars") || text.starts_with("resource \"") ||
         text.contains("\nresource \""))
         return hcl;
-    return looks_like_yaml(name, text) ? yaml : properties;
+    return is_json(text) || looks_like_yaml(name, text) ? yaml : properties;
 }
 
 void set_file(YamlNode& node, std::string_view file) {
@@ -46,8 +46,9 @@ void set_file(YamlNode& node, std::string_view file) {
 bool is_source_code(std::string_view name) {
     return name.contains('.') &&
            is_one_of(name.substr(name.rfind('.') + 1),
-                     {"java", "kt", "scala", "groovy", "clj", "py",  "go", "js", "mjs", "ts",
-                      "cs",   "rs", "rb",    "php",    "ex",  "exs", "c",  "cc", "cpp", "sh"});
+                     {"java", "kt", "scala", "groovy", "clj", "py",  "go",  "js",
+                      "mjs",  "ts", "cs",    "rs",     "rb",  "php", "ex",  "exs",
+                      "c",    "cc", "cpp",   "sh",     "cjs", "jsx", "tsx", "fs"});
 }
 
 Document::Document(std::string file_path, std::string_view bytes, std::string_view file_name)

@@ -88,6 +88,10 @@ void put(Settings& settings, Setting setting) {
     settings.push_back(std::move(setting));
 }
 
+void drop_defaults(Settings& settings) {
+    std::erase_if(settings, [](const Setting& one) { return one.origin.line == 0; });
+}
+
 std::optional<Setting> extract(Settings& settings, std::string_view name) {
     const auto found = std::ranges::find(settings, name, &Setting::name);
     if (found == settings.end()) return std::nullopt;
@@ -109,7 +113,8 @@ Reading::Reading(const Document& document, const ReadOptions& read_options)
 }
 
 Origin Reading::origin_of(const Entry& entry) const {
-    return {entry.file.empty() ? file.path : std::string(entry.file), entry.line, entry.spelling()};
+    return {entry.file.empty() ? file.path : std::string(entry.file), entry.line, entry.spelling(),
+            entry.leaf};
 }
 
 Block Reading::block_at(const Entry& entry, std::string section, std::string prefix) const {

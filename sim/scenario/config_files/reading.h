@@ -60,6 +60,9 @@ private:
 
 /// Replaces the setting of the same name, or appends it.
 void put(Settings& settings, Setting setting);
+/// Removes the defaults of a platform. Settings that were not read may replace them, and no finding
+/// may rest on a guess.
+void drop_defaults(Settings& settings);
 /// Removes the setting and returns it.
 std::optional<Setting> extract(Settings& settings, std::string_view name);
 

@@ -35,6 +35,8 @@ std::string topic_command(const ConfigFile& file, const Setting* written, std::s
                          : fmt::format("kafka-configs.sh --alter --topic {} --add-config {}={}",
                                        topic_name, name, value);
     if (!is_factor) return fmt::format("--config {}={}", name, value);
+    if (written != nullptr && written->origin.spelling == "--replica-assignment")
+        return fmt::format("--replication-factor {} in place of --replica-assignment", value);
     if (written == nullptr || written->origin.spelling.starts_with("--"))
         return fmt::format("--replication-factor {}", value);
     const std::optional<Setting>& partitions =
@@ -63,6 +65,30 @@ std::string assignment(const ConfigFile& file, std::string_view path, std::strin
     return fmt::format("{0}{1}{2}{3}{2}", key, separator, needs_quotes ? "\"" : "", value);
 }
 
+/// What replaces an assignment of YAML or JSON. A longer key would not work on that line. Returns
+/// false, and changes nothing, for any other syntax.
+bool replace_leaf(Spelled& spelled, const ConfigFile& file, const Setting* written,
+                  std::string_view value) {
+    if (written == nullptr || written->origin.line == 0 || written->origin.leaf.empty())
+        return false;
+    const Origin& origin = written->origin;
+    const ConfigFile yaml{.path = origin.file, .notation = {.separator = ": "}};
+    spelled.text = assignment(yaml, origin.file, origin.leaf, value);
+    // Kubernetes takes only text as the value of a variable.
+    if (file.kind == FileKind::kubernetes ||
+        (origin.leaf == "value" && file.kind != FileKind::strimzi))
+        spelled.text = fmt::format(R"({}: "{}")", origin.leaf, value);
+    if (origin.leaf == "value") spelled.section = origin.spelling;
+    return true;
+}
+
+/// Returns false, and changes nothing, if a configuration file can have the setting.
+bool spell_in_code(Spelled& spelled, const ConfigFile& file, std::string_view name) {
+    const auto code = file.safe_code.find(name);
+    if (code != file.safe_code.end()) spelled.text = code->second;
+    return code != file.safe_code.end();
+}
+
 std::string pascal_case(std::string_view name) {
     std::string text;
     for (const std::string_view word : tokens(name, "._"))
@@ -78,10 +104,13 @@ Spelled spell_for_client(const ConfigFile& file, ConfigRole role, std::string_vi
     if (written == nullptr) written = find_setting(file.listener, name);
     Spelled spelled = placed(file, written, client.block);
     const bool is_dotnet = file.kind == FileKind::dotnet;
+    const std::string text = is_dotnet ? pascal_case(value) : std::string(value);
+    if (spell_in_code(spelled, file, name) || replace_leaf(spelled, file, written, text))
+        return spelled;
     std::string key = client.block.prefix + (is_dotnet ? pascal_case(name) : std::string(name));
     if (file.kind == FileKind::spring) key = spring_key(role, name);
     if (spelled.line > 0) key = written->origin.spelling;
-    spelled.text = assignment(file, spelled.file, key, is_dotnet ? pascal_case(value) : value);
+    spelled.text = assignment(file, spelled.file, key, text);
     return spelled;
 }
 
@@ -91,10 +120,12 @@ Spelled spell_for_topic(const ConfigFile& file, const Topic& topic, std::string_
     const std::optional<Setting>& factor = topic.replication_factor;
     const Setting* written = is_factor && factor ? &*factor : find_setting(topic.settings, name);
     Spelled spelled = placed(file, written, topic.block);
+    if (spell_in_code(spelled, file, name)) return spelled;
     if (file.kind == FileKind::strimzi) {
-        spelled.text = fmt::format("{}: {}", is_factor ? "spec.replicas" : name, value);
+        spelled.text = fmt::format("{}: {}", is_factor ? "replicas" : name, value);
         spelled.section =
-            fmt::format("KafkaTopic {}{}", topic.name, is_factor ? "" : ", spec.config");
+            fmt::format("KafkaTopic {}, spec{}", topic.name, is_factor ? "" : ".config");
+        replace_leaf(spelled, file, written, value);
     } else if (file.kind == FileKind::terraform) {
         spelled.text = is_factor ? fmt::format("replication_factor = {}", value)
                                  : fmt::format(R"("{}" = "{}")", name, value);
@@ -113,11 +144,15 @@ Spelled spell_node_setting(const ConfigFile& file, const Broker& node, std::stri
     const Setting* written = find_setting(node.settings, name);
     Spelled spelled = placed(file, written, node.block);
     spelled.section = file.kind == FileKind::strimzi ? "spec.kafka.config" : node.block.section;
+    if (file.kind != FileKind::snapshot && replace_leaf(spelled, file, written, value))
+        return spelled;
     const bool has_variables = !file.notation.prefix.empty();
     std::string key = has_variables ? variable_name(file.notation.prefix, name) : std::string(name);
     if (spelled.line > 0) key = written->origin.spelling;
     if (has_variables && key.contains('.') && !spelled.file.ends_with(".properties"))
         spelled.text = fmt::format("--override {}={}", key, value);
+    else if (has_variables && spelled.line == 0 && file.kind != FileKind::compose)
+        spelled.text = fmt::format("- {{name: {}, value: \"{}\"}}", key, value);
     else if (file.kind == FileKind::snapshot)
         spelled.text = fmt::format("{}={}", key, value);
     else

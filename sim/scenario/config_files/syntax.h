@@ -16,6 +16,7 @@ struct Entry {
     std::string_view file = {};  ///< empty: the one that is being read
     std::string written = {};    ///< the key in the file, if `key` is derived from it
     bool is_variable = false;    ///< of the environment, where `_` may also stand for a dash
+    std::string leaf = {};       ///< in YAML and JSON: the part of the key that is on this line
 
     const std::string& spelling() const { return written.empty() ? key : written; }
 };
@@ -40,17 +41,23 @@ struct YamlNode {
     std::int32_t line = 0;
     std::vector<YamlNode> children;
     std::string_view file = {};
+    std::string written = {};  ///< the key in the file, if a patch has moved the node to `key`
 
     /// The last child with this key, or a null node.
     const YamlNode& operator[](std::string_view name) const;
     bool exists() const { return type != Type::null; }
-    Entry entry(std::string name) const { return {std::move(name), text, line, file}; }
+    Entry entry(std::string name) const {
+        return {std::move(name), text, line, file, {}, false, written.empty() ? key : written};
+    }
 };
 
 struct YamlFile {
     std::vector<YamlNode> documents;
     std::size_t tab_width = 0;  ///< nonzero if tabs were used for indentation
 };
+
+/// Whether the text is a JSON object. As in .NET, it may have comments.
+bool is_json(std::string_view text);
 
 /// Also accepts tabs as indentation, and unquoted `@name@` and `{{ name }}` as values.
 std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text);

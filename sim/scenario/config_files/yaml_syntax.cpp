@@ -160,9 +160,38 @@ void flatten_into(const YamlNode& node, const std::string& path, Entries& entrie
         }
         return;
     }
-    std::string value = node.text;
+    std::string& value = entries.emplace_back(node.entry(path)).value;
     for (const YamlNode& item : node.children) value += (value.empty() ? "" : ",") + item.text;
-    entries.push_back({path, std::move(value), node.line, node.file});
+}
+
+/// The length of the comment at the start of `text`, or 0.
+std::size_t comment_length(std::string_view text) {
+    if (text.starts_with("//")) return std::min(text.find('\n'), text.size());
+    return text.starts_with("/*") ? std::min(text.find("*/", 2), text.size() - 2) + 2 : 0;
+}
+
+/// JSON is YAML, except for comments and the escapes of UTF-16 surrogates. Lines keep their
+/// numbers.
+std::string json_as_yaml(std::string_view text) {
+    std::string yaml;
+    for (bool is_quoted = false; !text.empty();) {
+        const std::size_t comment = is_quoted ? 0 : comment_length(text);
+        std::size_t length = is_quoted && text.front() == '\\' ? 2 : 1;
+        if (comment > 0) {
+            length = comment;
+            yaml.append(static_cast<std::size_t>(std::ranges::count(text.substr(0, length), '\n')),
+                        '\n');
+        } else if (is_quoted && lowercase(text.substr(0, 4)) >= "\\ud8" &&
+                   lowercase(text.substr(0, 4)) <= "\\udf") {
+            length = 6;
+            yaml += '?';
+        } else {
+            is_quoted = is_quoted != (text.front() == '"');
+            yaml += text.substr(0, length);
+        }
+        text.remove_prefix(std::min(length, text.size()));
+    }
+    return yaml;
 }
 
 }  // namespace
@@ -175,19 +204,28 @@ const YamlNode& YamlNode::operator[](std::string_view name) const {
     return found == children.rend() ? missing : *found;
 }
 
+bool is_json(std::string_view text) {
+    const auto skip_blanks = [&] {
+        text.remove_prefix(std::min(text.find_first_not_of(" \t\n"), text.size()));
+    };
+    for (skip_blanks(); comment_length(text) > 0; skip_blanks())
+        text.remove_prefix(comment_length(text));
+    if (!text.starts_with('{')) return false;
+    text.remove_prefix(1);
+    skip_blanks();
+    // YAML's own flow maps can have an unquoted URL, which is no comment.
+    return text.starts_with('"') || comment_length(text) > 0;
+}
+
 std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text) {
-    const std::vector<std::string_view> lines = split(text, '\n');
+    const std::string converted = is_json(text) ? json_as_yaml(text) : "";
+    const std::vector<std::string_view> lines = split(converted.empty() ? text : converted, '\n');
     YamlFile file{.tab_width = tab_width_of(lines)};
-    const bool is_json = trim(text).starts_with('{');
     std::string prepared;
     std::int32_t number = 0;
     for (const std::string_view line : lines) {
         ++number;
         const std::string_view content = trim(line);
-        if (is_json && content.starts_with("//")) {  // .NET allows comments
-            prepared += '\n';
-            continue;
-        }
         if (content.starts_with("{{") || content.starts_with("{%"))
             return std::unexpected(SyntaxError{
                 number, "this is a template. Render it first, for example with helm template."});

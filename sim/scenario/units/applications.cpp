@@ -1,6 +1,8 @@
 // Which files and containers belong to one application, and with which profiles it is audited.
+#include "sim/scenario/config_files/secret_names.h"
 #include "sim/scenario/config_files/spring.h"
 #include "sim/scenario/units/frameworks.h"
+#include "sim/scenario/units/kustomize.h"
 #include "sim/scenario/units/property_sources.h"
 
 #include <fmt/format.h>
@@ -14,8 +16,36 @@ using Profiles = std::vector<std::string>;
 struct Service {
     std::string home;  ///< its folder, its only file, or its ConfigMap
     std::vector<const Document*> files;
-    std::set<std::string> signatures = {};  ///< of the clients that are already units
+    /// Of the clients that are already parts, with their places in `Project::parts`.
+    std::multimap<std::string, std::size_t> signatures = {};
 };
+
+/// Values of keys such as `default-topic` and `destination`.
+std::set<std::string> topics_in(const Entries& entries) {
+    std::set<std::string> topics;
+    for (const Entry& entry : entries) {
+        const std::string key = "." + dotted_words(entry.key);
+        if ((key.ends_with(".topic") || key.ends_with(".topic.name") ||
+             key.ends_with(".destination")) &&
+            is_topic_name(entry.value) && !is_secret_name(entry.key))
+            topics.insert(entry.value);
+    }
+    return topics;
+}
+
+void add_part(Project& project, Service& service, NamedReading client, std::string name) {
+    const std::size_t first = project.parts.size();
+    const std::string signature = client_signature(client.reading.file);
+    project.finish(std::move(client.reading), std::move(name));
+    for (std::size_t i = first; i < project.parts.size(); ++i) {
+        Part& part = project.parts[i];
+        part.row = project.name_of(service.home, "app");
+        part.is_application = true;
+        part.topics = client.topics;
+        if (service.home.empty() || service.home.ends_with('/')) part.home = service.home;
+        service.signatures.emplace(signature, i);
+    }
+}
 
 std::string unit_name(const Project& project, const Service& service, const Profiles& profiles) {
     const std::string name = project.name_of(service.home, "app");
@@ -29,7 +59,8 @@ std::vector<NamedReading> clients_with(Project& project, const PropertySources& 
     const PropertySources::Effective effective = sources.effective(profiles, environment);
     auto clients = (sources.is_dotnet() ? read_dotnet_clients : read_clients)(
         project, sources.main(), effective.entries);
-    for (auto& [suffix, reading] : clients) {
+    for (auto& [suffix, reading, topics] : clients) {
+        topics = topics_in(effective.entries);
         const bool has_clients = reading.file.has_clients();
         if (!has_clients) reading.error.clear();
         for (const Document* file : effective.invalid)
@@ -68,14 +99,14 @@ void read_profiles(Project& project, Service& service) {
         if (!is_found && !choices.contains(other))
             skipped.push_back(fmt::format("{}", fmt::join(other, ",")));
     for (const Profiles& profiles : choices)
-        for (auto& [suffix, reading] : clients_with(project, sources, profiles)) {
+        for (NamedReading& client : clients_with(project, sources, profiles)) {
             if (!skipped.empty())
-                reading.warn(
+                client.reading.warn(
                     fmt::format("Add --profile to audit the other profiles: {}.",
                                 fmt::join(skipped, " ")),
                     fmt::format("其他 profile 请用 --profile 审计：{}。", fmt::join(skipped, " ")));
-            service.signatures.insert(client_signature(reading.file));
-            project.finish(std::move(reading), unit_name(project, service, profiles) + suffix);
+            std::string name = unit_name(project, service, profiles) + client.suffix;
+            add_part(project, service, std::move(client), std::move(name));
         }
 }
 
@@ -98,7 +129,7 @@ bool runs(const Container& container, const Service& service) {
 void read_without_files(Project& project, const Container& container, const Entries& environment) {
     const Document* main = project.open(container.block.file);
     if (main == nullptr) return;
-    for (auto& [suffix, reading] : read_clients(project, *main, environment)) {
+    for (auto& [suffix, reading, topics] : read_clients(project, *main, environment)) {
         ConfigFile& file = reading.file;
         const auto sets_something = [](const std::optional<Client>& client) {
             return client && std::ranges::any_of(client->settings, [](const Setting& one) {
@@ -118,8 +149,18 @@ void read_without_files(Project& project, const Container& container, const Entr
                 "image", {.line = container.block.line},
                 {"the other settings of " + container.name + " are in its image; add its folder",
                  container.name + " 的其他配置在镜像中；请加上它的目录"});
+        const bool has_clients = file.has_clients();
         project.finish(std::move(reading), container.name + suffix);
+        if (!has_clients) continue;
+        project.parts.back().row = container.name;
+        project.parts.back().deployments = project.deployments_of(container);
     }
+}
+
+std::string place_of(const Project& project, const Container& container) {
+    return is_kustomization(split(container.deployment, '/').back())
+               ? project.name_of(folder_of(container.deployment), "overlay")
+               : project.name_of(container.block.file, "");
 }
 
 void read_deployment(Project& project, const Container& container, std::vector<Service>& services) {
@@ -137,14 +178,19 @@ void read_deployment(Project& project, const Container& container, std::vector<S
         files.insert(files.end(), service->files.begin(), service->files.end());
         const PropertySources sources(project, files);
         const Profiles profiles = sources.usual_profiles(environment);
-        for (auto& [suffix, reading] : clients_with(project, sources, profiles, environment)) {
+        for (NamedReading& client : clients_with(project, sources, profiles, environment)) {
+            Reading& reading = client.reading;
             for (const Entry& source : reading.file.has_clients() ? container.missing : Entries{})
                 reading.unknown(source.key, source,
                                 {source.value + " was not found", "没有找到 " + source.value});
-            if (service->signatures.insert(client_signature(reading.file)).second)
-                project.finish(std::move(reading),
-                               fmt::format("{}{}@{}", unit_name(project, *service, profiles),
-                                           suffix, project.name_of(container.block.file, "")));
+            const std::string signature = client_signature(reading.file);
+            if (!service->signatures.contains(signature)) {
+                std::string name = fmt::format("{}{}@{}", unit_name(project, *service, profiles),
+                                               client.suffix, place_of(project, container));
+                add_part(project, *service, std::move(client), std::move(name));
+            }
+            for (auto [at, end] = service->signatures.equal_range(signature); at != end; ++at)
+                project.parts[at->second].deployments.merge(project.deployments_of(container));
         }
     }
 }
@@ -176,7 +222,13 @@ void resolve_applications(Project& project) {
             add(file,
                 file->config_map.empty() ? PropertySources::home_of(file->path) : file->config_map);
     }
-    for (Service& service : services) read_profiles(project, service);
+    for (Service& service : services) {
+        read_profiles(project, service);
+        for (const Document* file : service.files)
+            if (file->config_map.empty() && file->text.contains("configserver:"))
+                project.config_clients.emplace(
+                    property_value(file->all_entries(), "spring.application.name"), service.home);
+    }
     // What those have not imported stands alone.
     for (const Document* file : project.pending()) {
         if (!has_framework(file->all_entries())) continue;

@@ -48,6 +48,7 @@ void read_project(Project& project, const ComposeFiles& files, const Document& m
             reading.fail({.line = file->error->line, .file = file->path}, file->error->message);
     }
     for (Container& other : read_containers(reading, compose_containers(reading, roots))) {
+        other.deployment = main.path;
         other.environment = other.variables();
         for (Entry& entry : other.environment) {
             const Interpolation filled =

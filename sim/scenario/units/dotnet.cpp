@@ -16,7 +16,22 @@ constexpr auto enum_values = std::to_array<std::array<std::string_view, 3>>({
     {"isolation.level", "1", "read_committed"},
     {"partition.assignment.strategy", "round_robin", "roundrobin"},
     {"partition.assignment.strategy", "cooperative_sticky", "cooperative-sticky"},
+    {"partition.assignment.strategy", "0", "range"},
+    {"partition.assignment.strategy", "1", "roundrobin"},
+    {"partition.assignment.strategy", "2", "cooperative-sticky"},
     {"partitioner", "murmur2random", "murmur2_random"},
+    {"partitioner", "0", "random"},
+    {"partitioner", "1", "consistent"},
+    {"partitioner", "2", "consistent_random"},
+    {"partitioner", "3", "murmur2"},
+    {"partitioner", "4", "murmur2_random"},
+    {"compression.type", "0", "none"},
+    {"compression.type", "1", "gzip"},
+    {"compression.type", "2", "snappy"},
+    {"compression.type", "3", "lz4"},
+    {"compression.type", "4", "zstd"},
+    {"group.protocol", "0", "classic"},
+    {"group.protocol", "1", "consumer"},
 });
 
 Entry as_librdkafka(Entry entry, std::string_view property) {
@@ -40,6 +55,7 @@ std::vector<NamedReading> read_dotnet_clients(Project& project, const Document& 
                                               const Entries& entries) {
     std::map<std::string, Entries> sections;
     for (const Entry& entry : entries) {
+        if (entry.value.empty()) continue;  // null leaves the default
         // A section can also have librdkafka's own dotted names.
         std::size_t start = entry.key.rfind('.') + 1;
         for (std::size_t dot = entry.key.find('.'); dot < start;
@@ -77,6 +93,9 @@ std::vector<NamedReading> read_dotnet_clients(Project& project, const Document& 
         reading.file.kind = FileKind::dotnet;
         if (section.contains("producer") && reading.file.producer) reading.file.consumer.reset();
         if (section.contains("consumer") && reading.file.consumer) reading.file.producer.reset();
+        for (std::optional<Client>* client : {&reading.file.producer, &reading.file.consumer})
+            if (*client && !section.empty())
+                (*client)->block.section = section.substr(0, section.size() - 1);
         reading.assume("The application binds this section to Confluent.Kafka's configuration.",
                        "假设应用把这一节绑定到 Confluent.Kafka 的配置。");
         clients.push_back({"/" + section.substr(0, section.size() - 1), std::move(reading)});

@@ -62,9 +62,9 @@ std::optional<std::string_view> root_in(const Framework& framework, const Entrie
     return std::nullopt;
 }
 
-class Application {
+class FrameworkClients {
 public:
-    Application(Project& project, const Document& main, const Entries& entries)
+    FrameworkClients(Project& project, const Document& main, const Entries& entries)
         : entries_(entries),
           blank_(project.start(main, FileKind::spring)),
           spring_(blank_),
@@ -175,7 +175,8 @@ private:
     static void set(Reading& reading, Client& client, std::string_view name, const Entry& from,
                     std::string_view value) {
         reading.add(client.settings, name,
-                    {std::string(name), std::string(value), from.line, from.file, from.spelling()});
+                    {std::string(name), std::string(value), from.line, from.file, from.spelling(),
+                     false, from.leaf});
     }
 
     void add_below(Reading& reading, Client& client, ConfigRole role, const std::string& prefix) {
@@ -183,6 +184,11 @@ private:
         if (client.block.prefix.empty() || !prefix.ends_with("override.") ||
             has_prefix(entries_, expanded("~connector.class", root_)))
             client.block.prefix = prefix;
+        // JSON has no dotted paths, so a connector's key goes into the object.
+        if (root_ == "config." && client.block.prefix.starts_with(root_)) {
+            client.block.prefix.erase(0, root_.size());
+            client.block.section = "config";
+        }
         for (std::size_t i = 0; i < entries_.size(); ++i) {
             const auto name = after(entries_[i].key, prefix);
             if (!name || core::find_config(role, *name) == nullptr) continue;
@@ -225,9 +231,12 @@ private:
                     set(reading, client, layer.setting, *entry,
                         layer.value.empty() ? entry->value : layer.value);
                 else
-                    reading.unknown(entry->spelling(), *entry,
-                                    {"this value of " + entry->spelling() + " is not modeled",
-                                     entry->spelling() + " 的这个值未建模"});
+                    reading.file.unknowns.push_back(
+                        {.key = entry->spelling(),
+                         .origin = reading.origin_of(*entry),
+                         .why = {"this value of " + entry->spelling() + " is not modeled",
+                                 entry->spelling() + " 的这个值未建模"},
+                         .is_unmodeled = true});
             }
         }
         return client;
@@ -244,7 +253,7 @@ private:
 
 std::vector<NamedReading> read_clients(Project& project, const Document& main,
                                        const Entries& entries) {
-    return Application(project, main, entries).read();
+    return FrameworkClients(project, main, entries).read();
 }
 
 bool has_framework(const Entries& entries) {

@@ -45,6 +45,7 @@ const std::vector<Framework>& frameworks();
 struct NamedReading {
     std::string suffix;  ///< tells the clients of one application apart; may be empty
     Reading reading;
+    std::set<std::string> topics = {};  ///< those that the application's settings name
 };
 
 /// The clients that an application's effective properties configure. If there are none, the result

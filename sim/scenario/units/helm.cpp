@@ -1,5 +1,6 @@
 // The values of Bitnami's Kafka chart (templates/controller-eligible/configmap.yaml).
 #include "sim/scenario/config_files/stated_version.h"
+#include "sim/scenario/units/patches.h"
 #include "sim/scenario/units/project.h"
 
 #include <fmt/format.h>
@@ -47,21 +48,6 @@ const YamlNode* chart_values(const YamlNode& root, std::string_view path) {
             return values;
     }
     return nullptr;
-}
-
-/// As Helm merges values: maps key by key, and anything else as a whole.
-void merge_values(YamlNode& base, const YamlNode& more) {
-    if (base.type != YamlNode::Type::map || more.type != YamlNode::Type::map) {
-        base = more;
-        return;
-    }
-    for (const YamlNode& child : more.children) {
-        const auto known = std::ranges::find(base.children, child.key, &YamlNode::key);
-        if (known == base.children.end())
-            base.children.push_back(child);
-        else
-            merge_values(*known, child);
-    }
 }
 
 class Chart {
@@ -115,16 +101,19 @@ private:
                              {dotted_words(key), node.exists() ? node.text : std::string(otherwise),
                               node.line, node.file, std::string(key)});
             }
-        for (const YamlNode* level : {&values_, &pods}) {
-            for (const char* key : {"extraConfig", "extraConfigYaml"})
-                if (!has_content(whole)) add(settings, (*level)[key]);
-            add(settings, (*level)["overrideConfiguration"]);
-            for (const char* key : {"existingConfigmap", "existingSecretConfig"})
-                if (has_content((*level)[key]))
-                    reading_.unknown(key, (*level)[key].entry(key),
-                                     {fmt::format("the settings are in {}", key),
-                                      fmt::format("配置位于 {} 中", key)});
-        }
+        for (const std::string_view key :
+             {"extraConfig", "extraConfigYaml", "overrideConfiguration"})
+            for (const YamlNode* level : {&values_, &pods})
+                if (!has_content(whole) || key.starts_with("override"))
+                    add(settings, (*level)[key]);
+        for (const YamlNode* level : {&values_, &pods})
+            for (const char* key : {"existingConfigmap", "existingSecretConfig"}) {
+                if (!has_content((*level)[key])) continue;
+                drop_defaults(settings);
+                reading_.unknown(key, (*level)[key].entry(key),
+                                 {fmt::format("the settings are in {}", key),
+                                  fmt::format("配置位于 {} 中", key)});
+            }
         // Later versions mount a server.properties, which the image's variables do not change.
         if (&pods == &values_ && !has_content(whole))
             for (const YamlNode& variable : values_["extraEnvVars"].children)
@@ -203,7 +192,7 @@ void resolve_helm(Project& project) {
                 : std::ranges::find(pending, folder_of(document->path) + "values.yaml",
                                     &Document::path);
         YamlNode merged = base != pending.end() ? (*base)->root() : YamlNode{};
-        merge_values(merged, document->root());
+        merge_into(merged, document->root(), false);
         const YamlNode* values = chart_values(merged, project.name_of(document->path, ""));
         if (values == nullptr) continue;
         project.claim(*document);

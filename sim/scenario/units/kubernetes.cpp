@@ -1,27 +1,14 @@
 // Kubernetes workloads and ConfigMaps, and which of Strimzi's resources belong together.
 #include "sim/scenario/units/frameworks.h"
-#include "sim/scenario/units/project.h"
+#include "sim/scenario/units/kustomize.h"
 
 #include <fmt/format.h>
+
+#include <ranges>
 
 namespace brokerscope::sim::config_files {
 
 namespace {
-
-struct Resource {
-    const Document* document;
-    const YamlNode* node;
-
-    const YamlNode& operator[](std::string_view key) const { return (*node)[key]; }
-    const std::string& kind() const { return (*node)["kind"].text; }
-    const std::string& name() const { return (*node)["metadata"]["name"].text; }
-};
-using Resources = std::vector<Resource>;
-
-void collect(const Document& document, const YamlNode& node, Resources& all) {
-    if (node["apiVersion"].exists() && node["kind"].exists()) all.push_back({&document, &node});
-    for (const YamlNode& item : node["items"].children) collect(document, item, all);
-}
 
 const YamlNode& pod_of(const Resource& resource) {
     const YamlNode& spec = resource["spec"];
@@ -30,8 +17,7 @@ const YamlNode& pod_of(const Resource& resource) {
 }
 
 bool is_strimzi(const Resource& resource, std::initializer_list<std::string_view> kinds) {
-    return resource["apiVersion"].text.starts_with("kafka.strimzi.io/") &&
-           is_one_of(resource.kind(), kinds);
+    return resource.is_strimzi() && is_one_of(resource.kind(), kinds);
 }
 
 bool is_file_name(std::string_view key, std::string_view text) {
@@ -177,34 +163,43 @@ std::vector<Resources> applied_together(const Resources& group) {
     return files;
 }
 
+const std::string& label_of(const Resource& resource) {
+    return resource.kind() == "Kafka" ? resource.name()
+                                      : resource["metadata"]["labels"]["strimzi.io/cluster"].text;
+}
+
 /// Pools and topics go with the cluster that their label names, preferably in their own file.
 void read_strimzi_clusters(Project& project, const Resources& group) {
-    std::vector<Resources> clusters(1);  // the first is for those without one
+    std::vector<Resources> clusters;
+    std::map<std::string, Resources> elsewhere;  // by label
     for (const Resource& resource : group)
         if (is_strimzi(resource, {"Kafka"})) clusters.push_back({resource});
     for (const Resource& resource : group) {
         if (!is_strimzi(resource, {"KafkaNodePool", "KafkaTopic"})) continue;
-        const std::string& label = resource["metadata"]["labels"]["strimzi.io/cluster"].text;
+        const std::string& label = label_of(resource);
         const auto rank = [&](const Resources& cluster) {
-            if (&cluster == clusters.data()) return 1;
             if (!label.empty() && label != cluster.front().name()) return 0;
-            return cluster.front().document == resource.document ? 3 : 2;
+            return cluster.front().document == resource.document ? 2 : 1;
         };
-        const int best = rank(*std::ranges::max_element(clusters, {}, rank));
+        const int best = clusters.empty() ? 0 : rank(*std::ranges::max_element(clusters, {}, rank));
+        if (best == 0) elsewhere[label].push_back(resource);
         for (Resources& cluster : clusters)
-            if (rank(cluster) == best) cluster.push_back(resource);
+            if (best > 0 && rank(cluster) == best) cluster.push_back(resource);
     }
+    for (auto& [label, resources] : elsewhere) clusters.push_back(std::move(resources));
     for (const Resources& cluster : clusters) {
-        if (cluster.empty()) continue;
+        const Resource& first = cluster.front();
         std::vector<YamlNode> nodes;
         for (const Resource& resource : cluster) nodes.push_back(*resource.node);
-        Reading reading = project.start(*cluster.front().document, FileKind::strimzi);
+        Reading reading = project.start(*first.document, FileKind::strimzi);
         read_strimzi(reading, nodes);
-        if (&cluster == clusters.data() && reading.file.has_nodes())
-            reading.unknown("spec.kafka", cluster.front()["spec"].entry(""),
+        if (first.kind() != "Kafka" && reading.file.has_nodes())
+            reading.unknown("spec.kafka", first["spec"].entry(""),
                             {"the Kafka resource of this node pool was not found",
                              "没有找到该节点池的 Kafka 资源"});
-        project.finish(std::move(reading), project.name_of(cluster.front().document->path, ""));
+        const std::size_t before = project.parts.size();
+        project.finish(std::move(reading), project.name_of(first.document->path, ""));
+        if (project.parts.size() > before) project.parts.back().label = label_of(first);
     }
 }
 
@@ -213,15 +208,60 @@ void read_connect_resource(Project& project, const Resource& resource) {
     entries.insert(entries.begin(),
                    resource["spec"].entry(resource.kind() == "KafkaConnect" ? "offset.storage.topic"
                                                                             : "connector.class"));
-    for (NamedReading& client : read_clients(project, *resource.document, entries))
+    for (NamedReading& client : read_clients(project, *resource.document, entries)) {
+        ConfigFile& file = client.reading.file;
+        for (std::optional<Client>* role : {&file.producer, &file.consumer})
+            if (*role) (*role)->block.section = "spec.config";
         project.finish(std::move(client.reading), resource.name() + client.suffix);
+    }
+}
+
+void read_other_resource(Project& project, const Resource& resource) {
+    if (is_strimzi(resource, {"KafkaConnect", "KafkaConnector"})) {
+        read_connect_resource(project, resource);
+    } else if (is_strimzi(resource, {"KafkaMirrorMaker", "KafkaMirrorMaker2", "KafkaBridge"})) {
+        project.reject(resource["kind"].entry(""), resource.kind(),
+                       {resource.kind() + " is not supported", "不支持 " + resource.kind()});
+    } else if (!is_strimzi(resource, {"Kafka", "KafkaNodePool", "KafkaTopic"}) &&
+               !pod_of(resource).exists() && !reject_release(project, resource) &&
+               !is_one_of(resource.kind(), {"ConfigMap", "List", "CustomResourceDefinition"})) {
+        Reading reading = project.start(*resource.document, FileKind::kubernetes);
+        note_decisive_below(reading, *resource.node, resource.kind());
+        project.finish(std::move(reading), "");
+    }
+}
+
+/// Each group is applied as a whole, and can use the ConfigMaps of the others.
+void read_groups(Project& project, const std::vector<Resources>& groups) {
+    Resources all;
+    for (const Resources& group : groups) all.insert(all.end(), group.begin(), group.end());
+    Manifests manifests(project, all);
+    for (const Resources& group : groups) {
+        if (group.empty()) continue;
+        for (const Resources& together : applied_together(group))
+            manifests.read_workloads(together);
+        read_strimzi_clusters(project, group);
+    }
+    manifests.add_unused_maps();
+    for (const Resource& resource : all) read_other_resource(project, resource);
+}
+
+void read_overlay(Project& project, const Overlay& overlay) {
+    const std::size_t parts = project.parts.size(), containers = project.containers.size();
+    read_groups(project, {overlay.resources});
+    for (Part& part : project.parts | std::views::drop(parts)) {
+        part.overlay = overlay.path;
+        part.deployments = project.deployments_of(overlay.path);
+    }
+    for (Container& container : project.containers | std::views::drop(containers))
+        container.deployment = overlay.path;
 }
 
 }  // namespace
 
 void resolve_kubernetes(Project& project) {
+    const Overlays overlays = build_overlays(project);
     std::vector<Resources> groups;
-    Resources all;
     const auto is_manifest = [](const Document& document) {
         return !contains_any(document.text, {"platform.confluent.io/", "kafka.banzaicloud.io/"}) &&
                std::ranges::any_of(document.nodes, [](const YamlNode& node) {
@@ -231,30 +271,10 @@ void resolve_kubernetes(Project& project) {
     for (const auto& [key, documents] : project.claim_if(is_manifest)) {
         Resources& group = groups.emplace_back();
         for (const Document* document : documents)
-            for (const YamlNode& node : document->nodes) collect(*document, node, group);
-        all.insert(all.end(), group.begin(), group.end());
+            std::ranges::copy(resources_in(*document), std::back_inserter(group));
     }
-    Manifests manifests(project, all);
-    for (const Resources& group : groups) {
-        for (const Resources& together : applied_together(group))
-            manifests.read_workloads(together);
-        read_strimzi_clusters(project, group);
-    }
-    manifests.add_unused_maps();
-    for (const Resource& resource : all) {
-        if (is_strimzi(resource, {"KafkaConnect", "KafkaConnector"})) {
-            read_connect_resource(project, resource);
-        } else if (is_strimzi(resource, {"KafkaMirrorMaker", "KafkaMirrorMaker2", "KafkaBridge"})) {
-            project.reject(resource["kind"].entry(""), resource.kind(),
-                           {resource.kind() + " is not supported", "不支持 " + resource.kind()});
-        } else if (!is_strimzi(resource, {"Kafka", "KafkaNodePool", "KafkaTopic"}) &&
-                   !pod_of(resource).exists() &&
-                   !is_one_of(resource.kind(), {"ConfigMap", "List", "CustomResourceDefinition"})) {
-            Reading reading = project.start(*resource.document, FileKind::kubernetes);
-            note_decisive_below(reading, *resource.node, resource.kind());
-            project.finish(std::move(reading), "");
-        }
-    }
+    read_groups(project, groups);
+    for (const Overlay& overlay : overlays.all) read_overlay(project, overlay);
 }
 
 }  // namespace brokerscope::sim::config_files

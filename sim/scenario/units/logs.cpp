@@ -88,10 +88,13 @@ void resolve_logs(Project& project) {
             for (const LoggedBlock& block : logged_blocks(*document)) {
                 Reading reading = project.start(*document, FileKind::log);
                 read_logged_block(reading, block);
-                if (seen.insert(client_signature(reading.file)).second)
-                    project.finish(std::move(reading),
-                                   fmt::format("{}:{}", project.name_of(document->path, ""),
-                                               to_string(block.role)));
+                if (!reading.file.has_clients() ||
+                    !seen.insert(client_signature(reading.file)).second)
+                    continue;
+                const std::string name = project.name_of(document->path, "");
+                project.finish(std::move(reading),
+                               fmt::format("{}:{}", name, to_string(block.role)));
+                project.parts.back().row = name;
             }
         }
 }

@@ -38,6 +38,25 @@ const Document* Project::open(const std::string& path) {
     return known->second;
 }
 
+const Document* Project::include(const std::string& path) {
+    const Document* document = open(path);
+    if (document != nullptr) pending_.insert(document->number);
+    return document;
+}
+
+const Document* Project::find(const std::string& path) const {
+    const auto known = by_path_.find(path_from("", path));
+    return known == by_path_.end() ? nullptr : known->second;
+}
+
+std::set<std::string> Project::deployments_of(const std::string& path) const {
+    const auto known = deployments.find(path);
+    std::set<std::string> all =
+        known != deployments.end() ? known->second : std::set<std::string>{};
+    all.insert(path);
+    return all;
+}
+
 std::vector<const Document*> Project::pending() const {
     std::vector<const Document*> all;
     all.reserve(pending_.size());
@@ -71,9 +90,12 @@ Reading Project::start(const Document& document, FileKind kind) {
 
 void Project::finish(Reading reading, std::string name) {
     const ConfigFile& file = reading.file;
-    if (!reading.error.empty() || file.has_nodes() || file.has_clients() || !file.topics.empty())
-        return parts.push_back(
-            {std::move(name), std::move(reading.file), reading.error, reading.failure});
+    if (!reading.error.empty() || file.has_nodes() || file.has_clients() || !file.topics.empty()) {
+        Part& part = parts.emplace_back(
+            Part{std::move(name), std::move(reading.file), reading.error, reading.failure});
+        if (!part.file.has_clients()) part.deployments = deployments_of(part.file.path);
+        return;
+    }
     for (const Unknown& unknown : file.unknowns)
         reject({.line = unknown.origin.line, .file = unknown.origin.file}, unknown.key,
                unknown.why);

@@ -181,7 +181,8 @@ void PropertySources::add(const Document& file, const std::vector<std::string>& 
             for (const Entry& entry : document)
                 if (std::ranges::count(profiles_in(entry.key), profile) > 0)
                     result.entries.push_back({entry.key.substr(entry.key.find('.') + 1),
-                                              entry.value, entry.line, entry.file, entry.key});
+                                              entry.value, entry.line, entry.file, entry.key, false,
+                                              entry.leaf});
         for (const Entry& entry : document) {
             if (relaxed(entry.key) == "spring.cloud.config.uri") result.missing.push_back(entry);
             if (!entry.key.starts_with("spring.config.import")) continue;
@@ -221,7 +222,7 @@ Entries properties_of(Project& project, const Container& container) {
     for (const Entry& one : variables) {
         const bool is_variable = !one.key.contains('.');
         entries.push_back({is_variable ? dotted_words(one.key) : one.key, one.value, one.line,
-                           one.file, one.key, is_variable});
+                           one.file, one.key, is_variable, one.leaf});
     }
     for (const Entry& one : variables) add_options(one, "-D", entries);
     add_options(container.command, "-D", entries);

@@ -201,6 +201,7 @@ private:
             {"unclean.leader.election.enable", is_clean ? "false" : "true", origin},
             {"offsets.topic.replication.factor", std::to_string(std::min(brokers, 3)), origin}};
         const YamlNode place = read_msk_properties(reading, cluster, settings);
+        if (!reading.file.unknowns.empty()) drop_defaults(settings);
         const auto is_default = [](const Setting& one) {
             return one.origin.line == 0 &&
                    is_one_of(one.name, {"default.replication.factor", "min.insync.replicas"});

@@ -1,7 +1,9 @@
 #include "sim/scenario/units/units.h"
 
 #include "core/base/printable.h"
-#include "sim/scenario/units/project.h"
+#include "sim/scenario/units/inventory.h"
+#include "sim/scenario/units/kustomize.h"
+#include "sim/scenario/units/rows.h"
 
 #include <fmt/format.h>
 
@@ -15,8 +17,13 @@ using Parts = std::vector<Part*>;
 bool is_worth_parsing(const Source& source) {
     if (source.is_named) return true;
     const std::string text = lowercase(decode(source.bytes).value_or(""));
-    if (is_source_code(source.path)) return contains_any(text, {"kafka", "sarama"});
-    return contains_any(split(source.path, '/').back(),
+    const std::string_view name = split(source.path, '/').back();
+    if (is_source_code(name))
+        return contains_any(text + lowercase(name), {"kafka", "sarama", "franz-go"});
+    if (ecosystem_of_manifest(name))
+        return contains_any(text, {"kafka", "sarama", "franz-go", "springframework.boot"});
+    return is_kustomization(name) || name == audit_file_name ||
+           contains_any(name,
                         {"application", "appsettings", "compose", "values", ".tf", "kafka"}) ||
            contains_any(text,
                         {"kafka", "bootstrap", "broker", "acks", "offset", "replica", "apiversion",
@@ -41,12 +48,6 @@ void add_suppressions(const Document& document, std::vector<Suppression>& all) {
         if (line.starts_with('#') || line.starts_with("//")) continue;
         for (; first_open < all.size(); ++first_open) all[first_open].line = number;
     }
-}
-
-Unit joined(const Parts& parts, std::string name) {
-    Unit unit{std::move(name)};
-    for (Part* part : parts) unit.files.push_back(std::move(part->file));
-    return unit;
 }
 
 /// Whether they can be the nodes and topics of a single cluster.
@@ -83,27 +84,71 @@ bool is_one_application(Parts parts) {
                parts, [](const Part* part) { return part->file.consumer.has_value(); }) <= 1;
 }
 
-void add_group(const Project& project, const Parts& group, std::vector<Unit>& units) {
-    const std::string path = group.front()->file.path;
+/// The clusters and topics of one folder form one unit, unless they cannot be one cluster.
+void add_clusters(const Project& project, Parts parts, const std::string& name, bool is_named,
+                  std::vector<Draft>& drafts) {
+    const auto split_off = [&](auto is_apart) {
+        const bool is_alone = parts.size() == 1;
+        std::erase_if(parts, [&](Part* part) {
+            if (!is_apart(*part)) return false;
+            drafts.push_back({is_alone ? name : part->name, {part}});
+            return true;
+        });
+    };
+    split_off([&](const Part& part) { return is_for_development(project, part); });
+    // Their cluster is in another folder.
+    split_off([&](const Part& part) {
+        return !is_named && !part.label.empty() && !part.file.has_nodes();
+    });
+    if (!is_one_cluster(parts)) split_off([](const Part& part) { return part.file.whole_cluster; });
+    if (!parts.empty()) drafts.push_back({name, std::move(parts)});
+}
+
+void add_group(const Project& project, const Parts& group, std::vector<Draft>& drafts) {
+    const Part& first = *group.front();
+    const std::string path = first.overlay.empty() ? first.file.path : first.overlay;
     const bool is_named = project.is_named(path);
     Parts clusters, clients;
     for (Part* part : group) (part->file.has_clients() ? clients : clusters).push_back(part);
     const bool joins_clients = is_named && !clients.empty() && is_one_application(clients);
     if (joins_clients && is_one_cluster(clusters))
-        return units.push_back(joined(group, clients.front()->name));
+        return drafts.push_back({clients.front()->name, group});
     if (joins_clients)
-        units.push_back(joined(clients, clients.front()->name));
+        drafts.push_back({clients.front()->name, clients});
     else
         for (Part* part : clients)
-            if (!is_only_connection(part)) units.push_back(joined({part}, part->name));
-    if (!is_one_cluster(clusters))
-        std::erase_if(clusters, [&](Part* part) {
-            if (!part->file.whole_cluster) return false;
-            units.push_back(joined({part}, part->name));
-            return true;
-        });
-    if (!clusters.empty())
-        units.push_back(joined(clusters, project.name_of(folder_of(path), "cluster")));
+            if (!is_only_connection(part) || part->is_application)
+                drafts.push_back({part->name, {part}});
+    add_clusters(project, std::move(clusters), project.name_of(folder_of(path), "cluster"),
+                 is_named, drafts);
+}
+
+bool is_test_folder(std::string_view name) {
+    const std::string words = dotted_words(name);
+    return is_one_of(words, {"test", "tests", "testing", "testdata", "test.data", "test.fixtures",
+                             "fixtures", "e2e", "spec", "integrationtest"}) ||
+           words.ends_with(".test") || words.ends_with(".tests");
+}
+
+void resolve_all(Project& project, const Statements& statements) {
+    const std::vector<const Document*> manifests = claim_manifests(project);
+    for (const auto resolve :
+         {resolve_dockerfiles, resolve_terraform, resolve_kubernetes, resolve_helm, resolve_compose,
+          resolve_logs, resolve_applications, resolve_properties})
+        resolve(project);
+    for (const Application& application : find_applications(project, manifests, statements))
+        complete_application(project, application, statements);
+    reject_unread(project);
+    const bool is_live = std::ranges::any_of(project.parts, [&](const Part& part) {
+        return part.file.kind == FileKind::snapshot && project.is_named(part.file.path);
+    });
+    std::erase_if(project.parts, [&](const Part& part) {
+        // The row of an application with a library says the same, and how to answer it.
+        if (part.failure.key == "BootstrapServers") return !part.libraries.empty();
+        // What a live cluster has replaces what the files ask for.
+        return is_live && part.failure.key.empty() && part.file.kind != FileKind::snapshot &&
+               !part.file.has_clients();
+    });
 }
 
 /// A line for each named source that is invalid or of no known kind.
@@ -115,7 +160,7 @@ std::string errors_of_named(const Project& project, bool has_units) {
         explained.insert(part.file.path);
         if (!part.error.empty())
             errors.insert(part.error);
-        else if (!has_units)
+        else if (!has_units && !failure.key.empty())
             errors.insert(core::printable(fmt::format("{}:{}: {}", failure.origin.file,
                                                       failure.origin.line, failure.why.en)));
     }
@@ -132,12 +177,18 @@ std::string errors_of_named(const Project& project, bool has_units) {
 bool may_have_settings(std::string_view path) {
     const std::string lower = "/" + lowercase(path);
     if (contains_any(lower, {"/.git/", "/node_modules/", "/vendor/", "/site-packages/",
-                             "/.terraform/", "/target/classes/", "/build/resources/", "/src/test/",
-                             "/src/it/", "/src/integrationtest/"}))
+                             "/.terraform/", "/target/classes/", "/build/resources/", "/src/it/"}))
         return false;
-    if (lower.ends_with('/')) return true;
+    std::vector<std::string_view> folders = split(path.substr(0, lower.find("/src/main/")), '/');
+    folders.pop_back();
+    if (std::ranges::any_of(folders, is_test_folder)) return false;
+    const std::string_view written = split(path, '/').back();
+    if (written.empty() || ecosystem_of_manifest(written) || is_dockerfile(written) ||
+        is_kustomization(written))
+        return true;
     if (is_source_code(lower))
-        return !contains_any("." + dotted_words(path), {".test.", ".tests.", ".spec."});
+        return !contains_any("." + dotted_words(written),
+                             {".test.", ".tests.", ".spec.", ".conftest."});
     const std::string_view name = split(lower, '/').back();
     return name.starts_with(".env") ||
            is_one_of(name.substr(name.rfind('.') + 1),
@@ -148,38 +199,29 @@ bool may_have_settings(std::string_view path) {
 std::expected<Units, std::string> resolve_units(const std::vector<Source>& sources,
                                                 const UnitOptions& options) {
     Project project(options);
-    for (const Source& source : sources)
+    for (const Source& source : sources) {
+        project.paths.push_back(source.path);
         if (is_worth_parsing(source)) project.add_source(source);
-    for (const auto resolve :
-         {resolve_terraform, resolve_kubernetes, resolve_helm, resolve_compose, resolve_logs,
-          resolve_applications, resolve_properties, reject_unread})
-        resolve(project);
-    // What a live cluster has replaces what the files ask for.
-    if (std::ranges::any_of(project.parts, [&](const Part& part) {
-            return part.file.kind == FileKind::snapshot && project.is_named(part.file.path);
-        }))
-        std::erase_if(project.parts, [](const Part& part) {
-            return part.failure.key.empty() && part.file.kind != FileKind::snapshot &&
-                   !part.file.has_clients();
-        });
-    Units units;
+    }
+    const auto statements = read_audit_files(project);
+    if (!statements) return std::unexpected(statements.error());
+    resolve_all(project, *statements);
+    std::vector<Draft> drafts;
     std::map<std::string, Parts> groups;
     for (Part& part : project.parts) {
-        if (part.failure.key.empty())
-            groups[project.group_of(part.file.path)].push_back(&part);
+        if (part.failure.key.empty() && !part.stands_alone)
+            groups[project.group_of(part.overlay.empty() ? part.file.path : part.overlay)]
+                .push_back(&part);
         else
-            units.all.push_back({.name = part.name, .failure = part.failure});
+            drafts.push_back({part.name, {&part}});
     }
     if (std::string errors = errors_of_named(project, !groups.empty()); !errors.empty())
         return std::unexpected(std::move(errors));
-    for (const auto& [key, group] : groups) add_group(project, group, units.all);
-    std::ranges::stable_sort(units.all, {}, &Unit::name);
-    std::map<std::string, int> uses;
-    for (Unit& unit : units.all)
-        if (const int number = unit.failure ? 1 : ++uses[unit.name]; number > 1)
-            unit.name += fmt::format("#{}", number);
-    for (const Document& document : project.documents())
-        add_suppressions(document, units.suppressions);
+    for (const auto& [key, group] : groups) add_group(project, group, drafts);
+    auto units = assemble_units(project, std::move(drafts), *statements);
+    if (units)
+        for (const Document& document : project.documents())
+            add_suppressions(document, units->suppressions);
     return units;
 }
 

@@ -6,6 +6,7 @@
 
 #include <array>
 #include <functional>
+#include <set>
 
 namespace brokerscope::sim::config_files {
 
@@ -18,13 +19,38 @@ struct Source {
 inline constexpr std::array<std::string_view, 5> client_libraries{"java", "java-2.8", "librdkafka",
                                                                   "kafkajs", "sarama"};
 
+inline constexpr std::string_view audit_file_name = "brokerscope.audit.yaml";
+/// In the audit file and in reports: no cluster of the project.
+inline constexpr std::string_view assumed_cluster = "assumed";
+
 struct UnitOptions {
     ReadOptions read;
     std::string client;  ///< the library that reads plain properties; empty: detect it
     std::string root;    ///< a folder with its final slash, which the names of units omit
     /// The bytes of a file that a source refers to. May be empty.
     std::function<std::optional<std::string>(const std::string& path)> open;
+    bool is_partial = false;  ///< files were left out, so the audit file may name other rows
 };
+
+/// One line of the inventory.
+struct Row {
+    enum class Kind : std::uint8_t {
+        application,
+        cluster,
+        development,  ///< a Compose file with one broker, which is not audited
+        topics,
+        file,  ///< one that can decide delivery, and was not read
+    };
+    Kind kind = Kind::application;
+    std::string name;     ///< unique among applications, and among the other kinds
+    std::string library;  ///< or platform
+    Origin origin;
+    /// The user's reasons, by rule or unknown key. `RULE/TOPIC` is for one topic.
+    std::map<std::string, std::string> accepted = {};
+};
+
+/// The evidence that a unit runs on a cluster.
+enum class Link : std::uint8_t { none, label, deployment, audit_file, command_line };
 
 /// A cluster, a folder of topics, or an application with one profile. Files that the user names
 /// form one unit, if they describe no more than one cluster and one application.
@@ -32,6 +58,10 @@ struct Unit {
     std::string name;
     std::vector<ConfigFile> files;
     std::optional<Unknown> failure;  ///< it could not be read, and has no files
+    std::size_t row = 0;
+    std::vector<std::size_t> clusters = {};  ///< other units; it is audited on each
+    Link linked_by = Link::none;
+    std::set<std::string> topics = {};  ///< those that its settings name
 };
 
 /// `# brokerscope:ignore RULE REASON`
@@ -44,6 +74,7 @@ struct Suppression {
 
 struct Units {
     std::vector<Unit> all;  ///< by name
+    std::vector<Row> rows;
     std::vector<Suppression> suppressions;
 };
 

@@ -23,9 +23,6 @@ constexpr auto decisive = std::to_array<Decisive>({
     {"min.in.sync.replicas", "2 3", "min.insync.replicas"},
     {"unclean.leader.election.enable", "false"},
     {"replication.factor", "3 4 5"},
-    // Topics in Java code
-    {"new.new.topic", "", "replication.factor"},
-    {"topic.builder.name", "", "replication.factor"},
 });
 
 /// Formats that are recognized by a text in the file, and not supported.
@@ -43,7 +40,7 @@ constexpr auto unsupported = std::to_array<std::pair<std::string_view, std::stri
 bool is_comment(std::string_view line) {
     line = trim(line);
     return line.starts_with('#') || line.starts_with("//") || line.starts_with("/*") ||
-           line.starts_with('*') || line.starts_with("import ");
+           line.starts_with('*');
 }
 
 /// Whether a file that cannot be parsed would otherwise have been read.
@@ -58,9 +55,8 @@ bool looks_like_settings(const Document& document, std::string_view lower) {
 
 void reject_if_decisive(Project& project, const Document& document) {
     const std::string lower = lowercase(document.text);
-    const bool is_code = document.syntax == Document::Syntax::code;
     for (const auto& [mark, format] : unsupported)
-        if (!is_code && document.text.contains(mark))
+        if (document.text.contains(mark))
             return project.reject(
                 {.line = 1, .file = document.path}, "file",
                 {fmt::format("{} is not supported", format), fmt::format("不支持 {}", format)});
@@ -71,20 +67,13 @@ void reject_if_decisive(Project& project, const Document& document) {
     std::int32_t number = 0;
     for (const std::string_view line : split(document.text, '\n')) {
         ++number;
-        const std::string_view name = is_comment(line) ? "" : decisive_setting(line, is_code);
-        // Other systems have these two as well.
-        if (name.empty() || (!mentions_kafka && is_one_of(name, {"acks", "replication.factor"})))
-            continue;
+        const std::string_view name = is_comment(line) ? "" : decisive_setting(line, false);
+        if (name.empty() || (!mentions_kafka && is_ambiguous(name))) continue;
         is_relevant = true;
         if (document.error || !seen.insert(name).second) continue;
-        project.reject(
-            {.line = number, .file = document.path}, std::string(name),
-            is_code ? Sentence{fmt::format(
-                                   "source code sets {}; audit a startup log or the live cluster",
-                                   name),
-                               fmt::format("源代码设置了 {}；请审计启动日志或运行中的集群", name)}
-                    : Sentence{fmt::format("{} is in a format that is not supported", name),
-                               fmt::format("{} 所在的格式不受支持", name)});
+        project.reject({.line = number, .file = document.path}, std::string(name),
+                       {fmt::format("{} is in a format that is not supported", name),
+                        fmt::format("{} 所在的格式不受支持", name)});
     }
     if (document.error && is_relevant)
         project.finish(project.start(document, {}), project.name_of(document.path, ""));
@@ -100,17 +89,10 @@ std::string_view decisive_setting(std::string_view text, bool unless_safe) {
     for (const Decisive& one : decisive) {
         const std::size_t at = words.find(fmt::format(".{}.", one.words));
         if (at == std::string::npos) continue;
-        // The value follows, as in `ACKS_CONFIG, "all"` or `Acks = Acks.All`. A variable or a
-        // choice is never safe.
-        std::vector<std::string_view> rest =
+        const std::vector<std::string_view> rest =
             tokens(std::string_view(words).substr(at + 1 + one.words.size()), ".");
-        std::erase_if(rest, [&](std::string_view word) {
-            return one.words.contains(word) ||
-                   is_one_of(word, {"config", "boolean", "short", "sarama", "kafka", "wait", "for",
-                                    "require"});
-        });
-        const bool is_safe = !rest.empty() && !line.contains('?') &&
-                             std::ranges::count(tokens(one.safe), rest.front()) > 0;
+        const bool is_safe =
+            rest.size() == 1 && std::ranges::count(tokens(one.safe), rest.front()) > 0;
         if (!unless_safe || !is_safe) return one.name;
     }
     return {};

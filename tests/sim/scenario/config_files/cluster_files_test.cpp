@@ -121,7 +121,7 @@ items:
     EXPECT_EQ(change.section + " " + change.text, "spec.kafka.config min.insync.replicas: 2");
     EXPECT_EQ(change.line, 16);
     EXPECT_EQ(spell_setting(file, ConfigRole::topic, "replication.factor", "3", "Orders_1").text,
-              "spec.replicas: 3");
+              "replicas: 3");
 }
 
 TEST(TopicDescriptions, old_and_new_output_is_read) {

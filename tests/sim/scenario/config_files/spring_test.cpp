@@ -97,7 +97,7 @@ TEST(SpringFiles, a_change_is_spelled_as_spring_binds_it) {
         parsed("a.yml", "spring:\n  kafka:\n    consumer:\n      autoOffsetReset: latest\n");
     const Spelled reset =
         spell_setting(file, ConfigRole::consumer, "auto.offset.reset", "earliest");
-    EXPECT_EQ(reset.text, "spring.kafka.consumer.autoOffsetReset: earliest");
+    EXPECT_EQ(reset.text, "autoOffsetReset: earliest");
     EXPECT_EQ(reset.line, 4);
     EXPECT_EQ(spell_setting(file, ConfigRole::consumer, "enable.auto.commit", "false").text,
               "spring.kafka.consumer.enable-auto-commit: false");
