@@ -127,7 +127,7 @@ const Token* literal_in(Tokens expression) {
     for (const Token& token : expression) {
         if (token.is("(") || token.is(")") ||
             (token.kind == Token::Kind::word &&
-             is_one_of(token.text, {"short", "int16", "valueOf", "toString", "toShort", "new"})))
+             is_one_of(token.text, {"short", "int16", "valueOf", "toString", "toShort", "new", "name", "toLowerCase", "lowercase"})))
             continue;
         const bool is_dot = token.is(".") || token.is("::");
         if (!is_dot && (token.kind == Token::Kind::sign || (literal != nullptr && !is_qualified)))
@@ -143,6 +143,15 @@ std::string in_case_of(std::string_view old, std::string_view word) {
     if (old == lowercase(old)) return std::string(word);
     return old == uppercase(old) ? uppercase(word)
                                  : uppercase(word.substr(0, 1)).append(word.substr(1));
+}
+
+/// As in the declaration `acks: Int`.
+bool is_type(Tokens expression) {
+    const std::string first = lowercase(expression.front().text);
+    return expression.front().kind == Token::Kind::word &&
+           ((first == "boolean" && expression.size() == 1) ||
+            is_one_of(first, {"string", "str", "int", "short", "number", "bool", "optional", "union",
+                              "any", "literal", "i16", "i32"}));
 }
 
 class Scanner {
@@ -228,21 +237,12 @@ private:
         const bool is_member = at(i - 1).is(".") && !at(i - 2).is("this") && !at(i - 2).is("self");
         const bool is_listed = at(i - 1).is("{") || at(i - 1).is(",") || at(i - 1).is("(");
         const Tokens value = expression_at(from(sign + 1));
+        if (value.empty()) return;
         // Anything else declares, reads or copies a variable of the application's own.
-        const bool is_assigned =
-            is_name
-                ? is_one_of(at(sign).text, {"=", ":", "=>", "->", "to"}) ||
-                      (at(sign).is(",") && (at(i - 1).is("(") || key.kind != Token::Kind::text ||
-                                            key.text.contains('.')))
+        if (is_name ? is_one_of(at(sign).text, {"=", ":", "=>", "->", "to", ","})
             : at(sign).is("(") ? is_member
             : at(sign).is("=") ? is_member || is_listed
-                               : at(sign).is(":") && is_listed;
-        const bool is_type = !value.empty() && value.front().kind == Token::Kind::word &&
-                             is_one_of(lowercase(value.front().text),
-                                       {"string", "str", "int", "short", "number", "bool",
-                                        "optional", "union", "any", "literal", "i16", "i32"});
-        const bool is_flag_type = value.size() == 1 && lowercase(value.front().text) == "boolean";
-        if (is_assigned && !value.empty() && !is_flag_type && !(is_type && at(sign).is(":")))
+                               : at(sign).is(":") && is_listed && !is_type(value))
             add(setting, key, value);
     }
 
@@ -271,9 +271,9 @@ private:
                 key, *literal,
                 parts[2] == "-1" && is_quoted ? "all" : in_case_of(literal->text, parts[2]));
         }
-        // The client would reject any other fixed text with a space, so this means something else.
+        // A client rejects any other fixed text, so this is a list of names or a message.
         if (!one.is_literal() && literal->kind == Token::Kind::text &&
-            literal->text.contains(' ') && !contains_any(literal->text, {"$", "{", "%"}))
+            !contains_any(literal->text, {"$", "{", "%"}) && setting.name != "auto.offset.reset")
             found_.pop_back();
     }
 
