@@ -64,6 +64,7 @@ void MainWindow::asDocument(std::function<void()> then) {
         return openText({live.scenario_text(), live.status().now}, true, std::move(then));
     }
     if (!lesson_->active()) return then();
+    lesson_->noteRevealed();
     const Position at = workspace_.playback()->position();
     workspace_.playback()->pause();
     openText({workspace_.recording().save(), at.time, at.event}, true, std::move(then));

@@ -8,6 +8,7 @@
 #include "gui/panels/acting.h"
 #include "gui/panels/problems_panel.h"
 #include "gui/panels/top_bar.h"
+#include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/style.h"
 
 #include <QDropEvent>
@@ -87,6 +88,7 @@ void MainWindow::showEditor(bool shown) {
 }
 
 void MainWindow::openPath(const QString& path) {
+    if (const auto added = lesson_->addSavedAnswers(scenarioFileAt(path))) return say(*added);
     lesson_->close();
     if (isTraceFile(path))
         openTrace(workspace_, path);

@@ -3,6 +3,7 @@
 #include "gui/engine/save_file.h"
 #include "gui/lesson/glossary_page.h"
 #include "sim/session/library.h"
+#include "sim/teach/lesson/play/merged_answers.h"
 #include "sim/teach/lesson/play/practice.h"
 #include "sim/teach/lesson/play/progress_file.h"
 #include "sim/teach/lesson/play/steering.h"
@@ -179,6 +180,27 @@ void LessonPanel::askForStudent(const std::function<void()>& then) {
         then();
     });
     dialog->open();
+}
+
+void LessonPanel::noteRevealed() {
+    if (!player_ || practising_ || player_->lesson().lab ||
+        player_->phase() != lesson::Phase::asking)
+        return;
+    lesson::LessonPlayer peeking = *player_;
+    peeking.pass();
+    progress_.note(peeking);
+    saveProgress();
+}
+
+std::optional<QString> LessonPanel::addSavedAnswers(const std::string& text) {
+    if (!lesson::is_answer_file(text)) return std::nullopt;
+    auto merged = lesson::with_saved_answers(progress_, text, workspace_.language());
+    if (!merged) return toQt(merged.error());
+    progress_ = std::move(*merged);
+    saveProgress();
+    Q_EMIT progressChanged();
+    return workspace_.say(
+        {"The saved answers were added to yours.", "已把保存的答案并入你的答案。"});
 }
 
 void LessonPanel::eraseProgress() {

@@ -44,6 +44,11 @@ public:
     const QString& own() const { return own_; }
     const lesson::Progress& progress() const { return progress_; }
     void eraseProgress();
+    /// Adds the answers of an answer file, and returns a sentence about it for the student. Nothing
+    /// if `text` is no answer file.
+    std::optional<QString> addSavedAnswers(const std::string& text);
+    /// The run leaves the lesson, so the student can watch the answer to an open question.
+    void noteRevealed();
     void chooseTrack(const QString& id);
     /// Calls `then` unless the student cancels.
     void askForStudent(const std::function<void()>& then);

@@ -7,7 +7,7 @@ import type { Page } from './page.js'
 import { auditPage } from './audit.js'
 import { glossaryPage, libraryPage } from './catalog.js'
 import { coursePage } from './course.js'
-import { askForText, closeDialog, ProgressBox, showDialog, showError } from './dialogs.js'
+import { askForText, closeDialog, notify, ProgressBox, showDialog, showError } from './dialogs.js'
 import { h } from './dom.js'
 import { acceptDrops, checkSize, chooseFiles, saveFile } from './files.js'
 import { showHeader, type Tab } from './header.js'
@@ -20,6 +20,7 @@ import { Interrupted, type Remote } from './remote.js'
 import { RunPage } from './run.js'
 import { sandboxPage } from './sandbox.js'
 import { showSlideOptions, slidePage } from './slides.js'
+import { addSavedAnswers } from './student.js'
 
 const listPages = new Map<string, [Tab, (app: App) => Page | Promise<Page>]>([
   ['#course', ['course', coursePage]], ['#glossary', ['course', glossaryPage]],
@@ -243,6 +244,12 @@ export class Shell implements App {
     if (this.page?.onFiles) return this.page.onFiles(files)
     const [file] = files
     await checkSize(file, true)
+    const isJson = /^\s*\{/.test(await file.slice(0, 100).text())
+    if (isJson && await addSavedAnswers(this, await file.text())) {
+      if (this.fragment !== '#course') history.pushState(null, '', '#course')
+      await this.follow('#course')
+      return notify(say('The saved answers were added to yours.', '已把保存的答案并入你的答案。'))
+    }
     const path = `/files/${file.name.slice(-80)}`
     const bytes = new Uint8Array(await file.arrayBuffer())
     await this.go({ file: path }, { path, bytes })

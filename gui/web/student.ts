@@ -11,3 +11,10 @@ export async function describeStudent(
   store(answersKey, text)
   return text
 }
+
+/** Adds the answers that were saved on another device. False if `saved` is no answer file. */
+export async function addSavedAnswers(app: App, saved: string): Promise<boolean> {
+  const { text } = await app.remote.call<{ text?: string }>({ do: 'answers', saved })
+  if (text) store(answersKey, text)
+  return text !== undefined
+}

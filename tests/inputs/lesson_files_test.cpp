@@ -93,6 +93,63 @@ TEST_F(LessonFiles, marks_points_out_a_lab_without_the_students_own_id) {
                                      HasSubstr("another student ID")));
 }
 
+TEST_F(LessonFiles, marks_grades_the_choice_and_not_the_claim) {
+    const Output marks =
+        run("lesson marks --track class " + input_file("class/wrong-marked-right.json"));
+    EXPECT_THAT(marks.text, HasSubstr(" 0 of 48 "));
+    EXPECT_THAT(marks.text, HasSubstr("calls right, but your lessons do not: 1"));
+}
+
+TEST_F(LessonFiles, marks_rejects_a_duration_that_no_screen_offers) {
+    EXPECT_THAT(run("lesson marks " + input_file("class/quorum-without-controllers.json")).text,
+                HasSubstr(" 0 of 10"));
+}
+
+TEST_F(LessonFiles, marks_takes_an_id_as_an_input_method_types_it) {
+    const Output marks =
+        run("lesson marks --csv --student 20231234 " + input_file("class/full-width-id.json"));
+    EXPECT_THAT(marks.text, testing::StartsWith("\xEF\xBB\xBFname,"));
+    EXPECT_THAT(marks.text, testing::Not(HasSubstr("another student ID")));
+}
+
+TEST_F(LessonFiles, marks_tells_a_student_who_submits_two_files) {
+    write("a.json", R"({"version": 1, "lessons": {}})");
+    EXPECT_EQ(run("lesson marks --gradescope results.json a.json a.json").exit, 2);
+    EXPECT_THAT(read("results.json"), HasSubstr("Submit only one answer file"));
+}
+
+TEST_F(LessonFiles, marks_lists_missing_and_unknown_students_of_any_roster) {
+    write("a.json", R"({"version": 1, "name": "Ada", "student": "007", "lessons": {}})");
+    write("c.json", R"({"version": 1, "name": "Cy", "student": "s9", "lessons": {}})");
+    for (const auto& [roster, missing] : std::initializer_list<std::pair<const char*, const char*>>{
+             {"\xEF\xBB\xBFName,ID\r\nAda,7\r\n\"Bob, \"\"B\"\"\",s2\r\n,\r\n", "Bob, \"B\""},
+             {"sep=;\nID;First Name;Last Name;SIS User ID\n1;Ada;L;007\n2;Bob;B;s2\n", "Bob B"},
+             {"姓名\t学号\n阿达\t００７\n鲍勃\ts2", "鲍勃"},
+             {"\xD1\xA7\xBA\xC5\n007\ns2\n", "s2"},
+             {"s2\n007\n", "s2"}}) {
+        write("roster.csv", roster);
+        const Output marks = run("lesson marks --roster roster.csv a.json c.json");
+        EXPECT_EQ(marks.exit, 0) << marks.text;
+        EXPECT_THAT(marks.lines,
+                    testing::UnorderedElementsAre(
+                        HasSubstr("labs"), testing::EndsWith("0 of 10"),
+                        testing::AllOf(testing::StartsWith(missing), HasSubstr("MISSING")),
+                        HasSubstr("s9 is not on the roster")))
+            << roster;
+    }
+    write("roster.csv", "Ada,Lovelace\n");
+    const Output bad = run("lesson marks --roster roster.csv a.json");
+    EXPECT_EQ(bad.exit, 2);
+    EXPECT_THAT(bad.text, HasSubstr("roster.csv: no column has the students' IDs"));
+}
+
+TEST_F(LessonFiles, a_lesson_whose_run_misses_its_expectation_is_rejected) {
+    const Output tested = run("lesson test --seeds 0 " + input_file("class/wrong-key.yaml"));
+    EXPECT_EQ(tested.exit, 1);
+    EXPECT_THAT(tested.text, HasSubstr("failed expected >= 1, found 0"));
+    EXPECT_THAT(tested.text, HasSubstr("affected nothing"));
+}
+
 TEST_F(LessonFiles, marks_reads_a_file_from_the_first_release) {
     const Output marks =
         run("lesson marks --csv " + source_path("tests/compat/f6cb8ed/progress.json"));

@@ -85,6 +85,18 @@ await runTests(site, {
     }
     assert.deepEqual(grade(), [3, 5])
     assert.deepEqual(grade('--student', 's99'), [0, 5])
+
+    // As on another device
+    await page.evaluate(() => localStorage.clear())
+    await page.reload()
+    const chooser = page.waitForEvent('filechooser')
+    await button(page, 'Open…').click()
+    await (await chooser).setFiles(file)
+    await page.getByText('The saved answers were added').waitFor()
+    await shoot(page, 'answers-opened')
+    const { lessons } = JSON.parse(fs.readFileSync(file))
+    const again = await download(page, () => button(page, 'Save my answers').click())
+    assert.deepEqual(JSON.parse(fs.readFileSync(again)).lessons, lessons)
   }),
 
   'a step and a sandbox play in a reveal.js deck, and export': () => site.visit('#course', desktop, async page => {

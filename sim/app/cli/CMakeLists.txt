@@ -4,7 +4,7 @@ brokerscope_library(sim/app/cli
             control_command.cpp crash_test_command.cpp disk_command.cpp dump_command.cpp
             early_exit.cpp explain_command.cpp export_command.cpp export_picture.cpp gui_command.cpp
             lesson_commands.cpp library_commands.cpp manual_command.cpp output_files.cpp
-            run_command.cpp security_flags.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp
+            roster.cpp run_command.cpp security_flags.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp
             sweep_scenarios.cpp trace_commands.cpp trace_source.cpp verdict.cpp
             crash_test_flags.cpp crash_test_spec.cpp program_files.cpp recording_file.cpp recording_spool.cpp
             ready_file.cpp serve_setup.cpp

@@ -1,10 +1,12 @@
 // lesson marks: grades what students have handed in.
 #include "sim/app/cli/lesson_options.h"
 #include "sim/app/cli/output_files.h"
+#include "sim/app/cli/roster.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/model/tracks.h"
 #include "sim/teach/lesson/play/grading.h"
+#include "sim/teach/lesson/play/merged_answers.h"
 #include "sim/teach/lesson/play/progress_file.h"
 
 #include <fmt/format.h>
@@ -23,6 +25,7 @@ struct MarksOptions {
     std::vector<std::string> files;
     std::string student;
     std::string gradescope;
+    std::string roster;
     bool as_csv = false;
     bool by_question = false;
 };
@@ -67,23 +70,59 @@ std::vector<lesson::Mark> read_marks(const MarksOptions& options,
         if (!answers) {
             mark.problem = fmt::format("{}: {}", path, answers.error());
             report_problem(mark.problem);
-        } else if (!own.empty() && std::exchange(mark.student, own) != own) {
+        } else if (!own.empty() && lesson::comparable_student_id(mark.student) !=
+                                       lesson::comparable_student_id(own)) {
+            mark.student = own;
             mark.problem = fmt::format(
                 "the file has another student ID; only labs that were done as {} count", own);
         }
         if (mark.problem.empty()) mark.problem = doubt_about_id(mark);
-        ++uses[mark.student];
+        ++uses[lesson::comparable_student_id(mark.student)];
     }
     for (lesson::Mark& mark : marks)
-        if (!mark.student.empty() && uses[mark.student] > 1)
+        if (!mark.student.empty() && uses[lesson::comparable_student_id(mark.student)] > 1)
             mark.problem = "another file has the same student ID";
-    std::ranges::stable_sort(marks, {}, &lesson::Mark::name);
     return marks;
+}
+
+bool use_roster(std::vector<lesson::Mark>& marks, const std::string& path) {
+    const auto bytes = read_input_file(path);
+    const auto compared =
+        bytes ? compare_with_roster(marks, *bytes) : std::unexpected(bytes.error());
+    if (!compared) report_problem(path + ": " + compared.error());
+    return compared.has_value();
+}
+
+/// Without a byte order mark, Excel reads a CSV file in the system's legacy encoding.
+std::string for_spreadsheets(const std::string& csv) {
+    const bool is_ascii =
+        std::ranges::all_of(csv, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+    return is_ascii ? csv : "\xEF\xBB\xBF" + csv;
+}
+
+void print_marks(const Common& common, const MarksOptions& options,
+                 const std::vector<lesson::Mark>& marks, const lesson::Library& library) {
+    if (options.by_question) {
+        const auto questions = lesson::by_question(marks, library, common.language);
+        print(common.json ? lesson::questions_json(questions)
+                          : for_spreadsheets(lesson::questions_csv(questions)));
+    } else {
+        print(common.json      ? lesson::marks_json(marks)
+              : options.as_csv ? for_spreadsheets(lesson::marks_csv(marks))
+                               : lesson::marks_table(marks, common.language));
+    }
 }
 
 int grade(const Common& common, const MarksOptions& options) {
     if (options.files.size() > 1 && !(options.gradescope.empty() && options.student.empty())) {
         report_problem("--gradescope and --student are for one student. Name one answer file.");
+        // Otherwise the student sees only that the autograder has failed.
+        if (!options.gradescope.empty())
+            std::ignore = write_output_file(
+                options.gradescope,
+                lesson::gradescope_json(
+                    {.problem = "Submit only one answer file, the one that you saved last.",
+                     .is_graded = false}));
         return exit_bad_input;
     }
     const auto library = library_told(options.own);
@@ -91,27 +130,38 @@ int grade(const Common& common, const MarksOptions& options) {
     if (!library || !library->errors.empty()) return exit_bad_input;
     const std::vector<std::string> assigned = lesson::ids_in(library->course.modules);
     std::vector<const lesson::Lesson*> labs;
-    for (const std::string& id : assigned)
-        if (library->find(id)->lab) labs.push_back(library->find(id));
-    std::vector<lesson::Mark> marks = read_marks(options, assigned);
-    if (Progress progress(common, "marks");
-        !lesson::grade_labs(marks, labs, library->glossary, common.language, [&](double share) {
-            progress.show(share, "replaying the labs");
-            return !was_interrupted();
-        }))
-        return exit_interrupted;
-    if (options.by_question) {
-        const auto questions = lesson::by_question(marks, *library, common.language);
-        print(common.json ? lesson::questions_json(questions) : lesson::questions_csv(questions));
-    } else {
-        print(common.json      ? lesson::marks_json(marks)
-              : options.as_csv ? lesson::marks_csv(marks)
-                               : lesson::marks_table(marks, common.language));
+    std::size_t questions = 0;
+    for (const std::string& id : assigned) {
+        const lesson::Lesson* one = library->find(id);
+        if (one->lab) labs.push_back(one);
+        for (const lesson::Step& step : one->steps)
+            questions += !one->lab && step.question() != nullptr ? 1 : 0;
     }
+    std::vector<lesson::Mark> marks = read_marks(options, assigned);
+    if (!options.roster.empty() && !use_roster(marks, options.roster)) return exit_bad_input;
+    std::ranges::stable_sort(marks, {}, &lesson::Mark::name);
+    for (lesson::Mark& mark : marks) mark.questions = questions;
+    {
+        Progress progress(common, "marks");
+        const auto showing = [&](double start, const char* what) {
+            return [&progress, start, what](double share) {
+                progress.show(start + (share / 2), what);
+                return !was_interrupted();
+            };
+        };
+        if (!lesson::grade_quizzes(marks, *library, showing(0, "checking the answers")) ||
+            !lesson::grade_labs(marks, labs, library->glossary, common.language,
+                                showing(0.5, "replaying the labs")))
+            return exit_interrupted;
+    }
+    print_marks(common, options, marks, *library);
     if (!options.gradescope.empty() &&
         !write_output_file(options.gradescope, lesson::gradescope_json(marks.front())))
         return exit_not_as_expected;
-    return std::ranges::all_of(marks, &lesson::Mark::is_graded) ? exit_ok : exit_bad_input;
+    const auto is_damaged = [](const lesson::Mark& mark) {
+        return !mark.is_graded && !mark.is_missing;
+    };
+    return std::ranges::any_of(marks, is_damaged) ? exit_bad_input : exit_ok;
 }
 
 }  // namespace
@@ -130,6 +180,10 @@ void add_lesson_marks(CLI::App& lesson, const Common& common, int& exit) {
                         "Write Gradescope's results.json for one answer file");
     command->add_option("--student", options->student,
                         "Grade one answer file for this student ID, whatever ID it names");
+    command
+        ->add_option("--roster", options->roster,
+                     "A CSV file of the class: also list missing and unknown students")
+        ->excludes("--gradescope");
     command->callback([&common, &exit, options] { exit = grade(common, *options); });
 }
 

@@ -3,6 +3,7 @@
 #include "sim/session/library.h"
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/model/tracks.h"
+#include "sim/teach/lesson/play/merged_answers.h"
 #include "sim/tell/scene/library_groups.h"
 
 #include <algorithm>
@@ -105,6 +106,13 @@ Reply Catalog::answers(const Json& request) {
         auto read = lesson::Progress::from_json(request.at("text").get<std::string>());
         if (!read) return std::unexpected(read.error());
         progress_ = std::move(*read);
+    }
+    if (request.contains("saved")) {
+        const std::string text = request.at("saved");
+        if (!lesson::is_answer_file(text)) return Json::object();
+        auto merged = lesson::with_saved_answers(progress_, text, context_.language);
+        if (!merged) return std::unexpected(merged.error());
+        progress_ = std::move(*merged);
     }
     progress_.name = request.value("name", progress_.name);
     progress_.student = request.value("student", progress_.student);

@@ -66,6 +66,7 @@ public:
             return Json::object();
         } else if (auto reply = screen_.command(name, request)) {
             if (name == "look") on_lesson_changed();
+            if (name == "moment" || (*reply && (*reply)->contains("download"))) note_revealed();
             // From the takeaway on, the lesson does not follow the student's runs.
             if (!player().finished()) controller_->on_run_changed();
             controller_->on_moved();
@@ -80,11 +81,7 @@ public:
     Json slide_place() override {
         if (player().target().recording != player().own_target().recording)
             return place_of(*screen_.recording(), {});
-        // The slide plays to the result, so it reveals the answer.
-        if (lesson::LessonPlayer peeking = player(); round_ == 0 && !peeking.lesson().lab &&
-                                                     peeking.phase() == Phase::asking &&
-                                                     peeking.pass())
-            news_["answers"] = catalog_.note(peeking);
+        note_revealed();  // the slide plays to the result
         Json own = place();
         own["step"] = player().pictured_step() + 1;
         return own;
@@ -99,6 +96,14 @@ public:
     }
 
 private:
+    /// The run leaves the lesson, so the student can watch the answer to an open question.
+    void note_revealed() {
+        if (lesson::LessonPlayer peeking = player(); round_ == 0 && !peeking.lesson().lab &&
+                                                     peeking.phase() == Phase::asking &&
+                                                     peeking.pass())
+            news_["answers"] = catalog_.note(peeking);
+    }
+
     /// Goes to the step's result, and rewinds to where its motion starts.
     void become_slide() {
         if (player().phase() == Phase::asking && !player().lesson().lab) player().pass();

@@ -27,7 +27,8 @@ std::vector<ActChoice> offered_at(const Recording& run, core::Instant time) {
     std::vector<std::string> entities;
     for (const std::string& node : run.scenario().node_ids()) {
         entities.push_back("node:" + node);
-        for (const stage::Tool tool : {stage::Tool::drop_request, stage::Tool::drop_response})
+        for (const stage::Tool tool :
+             {stage::Tool::drop_request, stage::Tool::drop_response, stage::Tool::restart})
             if (const auto act = aim.act(tool, entities.back()))
                 choices.push_back(act->choices.front());
         for (const std::string& other : run.scenario().node_ids())
@@ -47,10 +48,7 @@ bool is_offered(const scenario::Fault& action, const Recording& run) {
     const auto matches = [&](const ActChoice& choice) {
         scenario::Fault same = action;
         same.action = choice.action;
-        // Any duration will do, but "the next message" must not become every message.
-        if (std::holds_alternative<scenario::UntilEvent>(choice.end) ||
-            std::holds_alternative<scenario::UntilEvent>(action.end))
-            same.end = choice.end;
+        same.end = choice.end;
         return to_yaml(same) == to_yaml(action);
     };
     // Between two events of one instant, the toolbar can offer what it does at the start.
@@ -194,7 +192,7 @@ std::expected<Moves, std::string> solution_moves(const Lesson& lab) {
         run = with_click(*run, fault);
         if (run == nullptr)
             return std::unexpected("no action on the stage has the target and the duration of " +
-                                   to_yaml(fault));
+                                   to_yaml(fault) + "; `for` is 2s, 10s, 60s or left out");
     }
     return moves_in(*run, task.solution_sets);
 }

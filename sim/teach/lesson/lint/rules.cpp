@@ -13,6 +13,7 @@
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/model/written_text.h"
 #include "sim/teach/lesson/publish/page.h"
+#include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -65,6 +66,7 @@ public:
             complain(lesson_.place, prepared.error());
             return std::move(report_);
         }
+        run_as_expected(**prepared);
         stops(**prepared);
         figures(**prepared);
         answers(**prepared, "");
@@ -149,6 +151,8 @@ private:
     void words(const Text& text, bool of_two_runs = false) {
         if (text.empty()) return;
         in_both(text.by_language, text.place, "this text");
+        if (const std::string term = untranslated_term(text); !term.empty() && !lesson_.is_own)
+            complain(text.place, fmt::format("the \"zh\" text lacks the term {}", term));
         for (const auto& [language, caption] : text.by_language)
             for (const Piece& piece : caption) {
                 if (!piece.term.empty() && library_.glossary.find(piece.term) == nullptr)
@@ -178,6 +182,16 @@ private:
         words(attempt.text);
         words(attempt.debrief);
         words(attempt.impossible);
+    }
+
+    /// The run decides the answers, so one that its author did not expect gives a wrong key.
+    void run_as_expected(const PreparedLesson& prepared) {
+        if (const Report& report = prepared.runs.front()->report();
+            report.verdict != RunVerdict::as_expected)
+            complain(lesson_.place,
+                     "the run is not the one that the scenario describes, so the "
+                     "answers may be wrong: " +
+                         to_line(report, "en"));
     }
 
     void stops(const PreparedLesson& prepared) {

@@ -1,5 +1,6 @@
 #include "sim/teach/lesson/lint/wording.h"
 
+#include "sim/teach/lesson/model/written_text.h"
 #include "sim/tell/report/figure_words.h"
 
 #include <fmt/format.h>
@@ -72,6 +73,24 @@ std::vector<std::string> misleading_in(const PreparedLesson& prepared, const Les
     if (names_a_side(plain(step.reveal)) && !has_sides(prepared, at))
         found.emplace_back("the reveal refers to the left or right, but only one picture is shown");
     return found;
+}
+
+std::string untranslated_term(const Text& text) {
+    if (!text.by_language.contains("en") || !text.by_language.contains("zh")) return {};
+    std::string english = " " + text_of(text.in("en"));
+    for (char& c : english) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    for (const auto& term : {std::pair("idempoten", "幂等"), std::pair("transaction", "事务")}) {
+        const std::size_t at = english.find(fmt::format(" {}", term.first));
+        if (at == std::string::npos) continue;
+        // The name of a setting, such as transactional.id, is the same in both.
+        const std::string word = english.substr(at + 1, english.find(' ', at + 1) - at - 1);
+        const bool is_setting = word.find('.') < word.find_last_of("abcdefghijklmnopqrstuvwxyz");
+        if (!is_setting && std::ranges::none_of(text.in("zh"), [&](const Piece& piece) {
+                return piece.text.contains(term.second) || piece.term.contains(term.first);
+            }))
+            return term.second;
+    }
+    return {};
 }
 
 std::vector<std::string> figures_without_words(const Step& step) {

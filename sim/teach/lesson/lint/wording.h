@@ -13,6 +13,9 @@ namespace brokerscope::sim::lesson {
 std::vector<std::string> misleading_in(const PreparedLesson& prepared, const LessonPage& page,
                                        std::size_t at);
 
+/// A technical term that the English has and the Chinese paraphrases; empty if there is none.
+std::string untranslated_term(const Text& text);
+
 /// Names of `look`, `chart` and goals that a student would read as they stand in the file.
 std::vector<std::string> figures_without_words(const Step& step);
 

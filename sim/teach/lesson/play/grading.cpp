@@ -4,6 +4,8 @@
 #include "sim/teach/lesson/model/challenge_words.h"
 #include "sim/teach/lesson/model/lab.h"
 
+#include <fmt/format.h>
+
 #include <map>
 #include <tuple>
 
@@ -28,7 +30,75 @@ const StepRecord* task_record(const Mark& mark, const Lesson& lab) {
                : &found->second.steps.back();
 }
 
+/// One student's record of one question.
+struct Choice {
+    Mark* mark;
+    std::size_t step;
+    StepRecord* record;
+};
+
+/// For each choice: `1` if it is right, `0` if it is wrong, and `-` if the screen does not take it.
+std::string results_of(const Lesson& lesson, const std::vector<Choice>& choices) {
+    const auto prepared = prepare(lesson);
+    std::string results(choices.size(), '-');
+    for (std::size_t i = 0; prepared && i < choices.size(); ++i) {
+        const auto& [mark, step, record] = choices[i];
+        if (step >= lesson.steps.size()) continue;
+        LessonPlayer player(*prepared);
+        player.stand_at(step);
+        if (player.answer(record->chosen) || (record->number && player.number(*record->number)) ||
+            player.point(record->pointed))
+            results[i] = player.records()[step].right.value_or(false) ? '1' : '0';
+    }
+    return results;
+}
+
 }  // namespace
+
+bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnProgress& go_on) {
+    std::map<std::string, std::vector<Choice>> by_lesson;
+    for (Mark& mark : marks)
+        for (auto& [id, done] : mark.answers.lessons)
+            for (std::size_t step = 0; step < done.steps.size() && !id.contains('@'); ++step)
+                if (StepRecord& record = done.steps[step];
+                    record.right || !answer_text(record).empty())
+                    by_lesson[id].push_back({&mark, step, &record});
+    const std::vector work(by_lesson.begin(), by_lesson.end());
+    std::map<Mark*, std::size_t> unconfirmed;
+    const auto use = [&](const std::vector<Choice>& choices, const std::string& results) {
+        for (std::size_t i = 0; i < choices.size(); ++i) {
+            const auto& [mark, step, record] = choices[i];
+            const char result = i < results.size() ? results[i] : '-';
+            if (record->right.value_or(false) && result != '1') ++unconfirmed[mark];
+            // The student saw it marked wrong, even if the lesson has changed since.
+            const bool is_right = result == '1' && record->right.value_or(true);
+            record->right =
+                result == '-' || record->revealed ? std::nullopt : std::optional(is_right);
+        }
+    };
+    std::size_t finished = 0;
+    do_apart(
+        work.size(), workers_of_this_machine(),
+        [&](std::uint64_t piece) {
+            const Lesson* lesson = library.find(work[piece].first);
+            return lesson != nullptr && !lesson->lab ? results_of(*lesson, work[piece].second) : "";
+        },
+        [&](const PieceDone* done) {
+            if (done != nullptr) {
+                ++finished;
+                use(work[done->piece].second, done->died ? "" : done->text);
+            }
+            return go_on(static_cast<double>(finished) / static_cast<double>(work.size()));
+        });
+    for (Mark& mark : marks) {
+        mark.count();
+        if (unconfirmed.contains(&mark))
+            mark.add_problem(
+                fmt::format("answers that the file calls right, but your lessons do not: {}",
+                            unconfirmed[&mark]));
+    }
+    return finished == work.size();
+}
 
 bool grade_labs(std::vector<Mark>& marks, const std::vector<const Lesson*>& labs,
                 const Glossary& glossary, std::string_view language, const OnProgress& go_on) {

@@ -19,18 +19,27 @@ Mark mark_of(const Progress& progress, std::string_view path) {
     Mark mark{
         .name = progress.name, .student = normal_student_id(progress.student), .answers = progress};
     if (mark.name.empty()) mark.name = std::filesystem::path(path).stem().generic_string();
-    for (const auto& [id, lesson] : progress.lessons) {
+    mark.count();
+    return mark;
+}
+
+void Mark::add_problem(std::string_view text) {
+    problem.append(problem.empty() ? "" : "; ").append(text);
+}
+
+void Mark::count() {
+    finished = answered = right = hints = reached = revealed = 0;
+    for (const auto& [id, lesson] : answers.lessons) {
         if (id.contains('@')) continue;  // a lab counts only by its replay
-        if (lesson.finished) ++mark.finished;
+        if (lesson.finished) ++finished;
         for (const StepRecord& step : lesson.steps) {
-            if (step.revealed) ++mark.revealed;
-            if (step.right) ++mark.answered;
-            if (step.right.value_or(false)) ++mark.right;
-            if (step.reached) ++mark.reached;
-            mark.hints += step.hints;
+            if (step.revealed) ++revealed;
+            if (step.right) ++answered;
+            if (step.right.value_or(false)) ++right;
+            if (step.reached) ++reached;
+            hints += step.hints;
         }
     }
-    return mark;
 }
 
 std::string marks_table(const std::vector<Mark>& marks, std::string_view language) {
@@ -46,13 +55,16 @@ std::string marks_table(const std::vector<Mark>& marks, std::string_view languag
                    : padded("") + "  lessons  correct    hints  challenges  revealed  labs\n";
     for (const Mark& mark : marks) {
         if (!mark.is_graded) {
-            table += padded(mark.name) + (is_chinese ? "  未评分\n" : "  NOT GRADED\n");
+            table +=
+                padded(mark.name) + (mark.is_missing ? is_chinese ? "  未提交\n" : "  MISSING\n"
+                                     : is_chinese    ? "  未评分\n"
+                                                     : "  NOT GRADED\n");
             continue;
         }
-        const std::string right = fmt::format("{} of {}", mark.right, mark.answered);
+        const std::string right = fmt::format("{} of {}", mark.right, mark.questions);
         table += is_chinese
                      ? fmt::format("{}  {:>4}  {:>3}/{:<3}  {:>4}  {:>4}  {:>6}", padded(mark.name),
-                                   mark.finished, mark.right, mark.answered, mark.hints,
+                                   mark.finished, mark.right, mark.questions, mark.hints,
                                    mark.reached, mark.revealed)
                      : fmt::format("{}  {:>7}  {:<9}  {:>5}  {:>10}  {:>8}", padded(mark.name),
                                    mark.finished, right, mark.hints, mark.reached, mark.revealed);
@@ -73,6 +85,7 @@ std::string marks_csv(const std::vector<Mark>& marks) {
         "name,finished,answered,right,hints,challenges,revealed,labs,student,problem";
     if (!marks.empty())
         for (const LabMark& lab : marks.front().labs) table += "," + field(lab.id);
+    table += ",questions";
     for (const Mark& mark : marks) {
         table += "\n" + field(mark.name);
         // Empty cells, because a zero would look like a grade.
@@ -82,6 +95,7 @@ std::string marks_csv(const std::vector<Mark>& marks) {
         table += fmt::format(",{},{}", field(mark.student), field(mark.problem));
         for (const LabMark& lab : mark.labs)
             table += !mark.is_graded ? "," : lab.has_passed ? ",1" : ",0";
+        table += mark.is_graded ? fmt::format(",{}", mark.questions) : ",";
     }
     return table + "\n";
 }
@@ -102,7 +116,9 @@ std::string marks_json(const std::vector<Mark>& marks) {
                         {"student", mark.student},
                         {"labs", labs},
                         {"graded", mark.is_graded},
-                        {"problem", mark.problem}});
+                        {"problem", mark.problem},
+                        {"questions", mark.questions},
+                        {"missing", mark.is_missing}});
     }
     return document_text(json);
 }
@@ -123,7 +139,7 @@ std::string gradescope_json(const Mark& mark) {
               ? mark.problem
               : fmt::format(
                     "Student ID: {}. Quizzes, which earn no points: {} of {} correct, {} revealed.",
-                    mark.student, mark.right, mark.answered, mark.revealed)},
+                    mark.student, mark.right, mark.questions, mark.revealed)},
          {"output_format", "text"},
          {"test_output_format", "text"},
          {"tests", tests}});

@@ -30,7 +30,12 @@ struct Mark {
     std::string problem = {};        ///< for the teacher to look into
     bool is_graded = true;
     Progress answers = {};
+    std::size_t questions = 0;  ///< that were assigned
+    bool is_missing = false;    ///< the roster has the student, and no file does
 
+    void add_problem(std::string_view text);
+    /// Sets the counts from `answers`.
+    void count();
     std::size_t labs_passed() const;
 };
 

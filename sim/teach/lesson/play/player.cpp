@@ -265,6 +265,8 @@ void LessonPlayer::student_acted(std::shared_ptr<const Recording> branch, bool s
         }
         return;
     }
+    // With a harmless action, the branch shows the answer.
+    if (phase_ == Phase::asking) records_[step_].revealed = true;
     const auto& until = lesson().steps[step_].until;
     stop_in_yours_ = until ? find_stop(*until, *yours_) : std::nullopt;
 }

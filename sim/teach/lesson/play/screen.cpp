@@ -264,6 +264,13 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
 void LessonPlayer::fill_end(Screen& screen, const Cursor& cursor, const Glossary& glossary,
                             std::string_view language) const {
     const auto runs = [&](const Text& text) { return runs_of(text, &cursor, glossary, language); };
+    // A lab's takeaway and settings name its solution.
+    if (lesson().lab && !records_.back().reached && !records_.back().right) {
+        screen.takeaway = {{language == "zh"
+                                ? "这个实验还没有完成。返回上一步可以再试。"
+                                : "You have not solved this lab yet. Go back to try again."}};
+        return;
+    }
     screen.takeaway = runs(lesson().takeaway);
     screen.signs = runs(lesson().practice.signs);
     screen.simplified = runs(lesson().simplified);

@@ -2,6 +2,7 @@
 #include "sim/teach/actions/aim.h"
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/play/grading.h"
+#include "sim/teach/lesson/play/merged_answers.h"
 #include "sim/teach/lesson/play/progress_file.h"
 #include "sim/teach/playback/playhead.h"
 #include "tests/sim/teach/lesson/lessons.h"
@@ -37,6 +38,39 @@ StepRecord solved_by(const Lesson& lab, const std::string& student) {
     return {.chosen = {static_cast<std::size_t>(
                 std::ranges::find(question->answers, own.variant, &Answer::variant) -
                 question->answers.begin())}};
+}
+
+TEST(Labs, skipping_the_task_does_not_show_the_solution) {
+    LessonPlayer player(
+        prepare(for_student(*built_in_course().find("lab-keep-every-order"), "ada")).value());
+    player.stand_at(SIZE_MAX);
+    ASSERT_TRUE(player.leave_challenge());
+    const Target target = player.target();
+    const StandingRun standing(*target.recording, target.stop.event);
+    const Screen screen = player.screen(standing.cursor, built_in_course().glossary, "en");
+    EXPECT_THAT(plain(screen.takeaway), HasSubstr("not solved this lab yet"));
+    EXPECT_THAT(screen.settings, testing::IsEmpty());
+}
+
+TEST(SavedAnswers, add_to_those_of_the_device_and_replace_none) {
+    Progress phone{.student = "É１"}, laptop;
+    phone.lessons["a"].steps = {{.chosen = {1}, .right = true}, {.chosen = {0}, .right = true}};
+    phone.lessons["lab@é1"] = {.finished = true, .steps = {{.reached = true, .moves = {{"x"}}}}};
+    laptop.lessons["a"].steps = {{.revealed = true}};
+    laptop.lessons["lab@é1"].steps = {{.attempts = 3, .moves = {{"y"}}}};
+    Progress merged = with_saved_answers(laptop, phone.to_json(), "en").value();
+    EXPECT_EQ(merged.student, phone.student);
+    EXPECT_EQ(mark_of(merged, "").right, 1U);
+    EXPECT_EQ(mark_of(merged, "").revealed, 1U);
+    EXPECT_THAT(merged.lessons["lab@é1"].steps.at(0).moves.actions, testing::ElementsAre("x"));
+    EXPECT_EQ(with_saved_answers(merged, phone.to_json(), "en").value().to_json(),
+              merged.to_json());
+
+    laptop.student = " e\u03011\u3000";
+    EXPECT_TRUE(with_saved_answers(laptop, phone.to_json(), "en").has_value());
+    laptop.student = "e1";
+    EXPECT_THAT(with_saved_answers(laptop, phone.to_json(), "en").error(),
+                HasSubstr("yours is e1"));
 }
 
 TEST(Labs, an_answer_is_replayed_at_its_own_behavior_level) {

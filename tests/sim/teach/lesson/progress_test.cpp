@@ -62,9 +62,10 @@ TEST(Marks, are_one_line_a_student) {
             {"told": true, "attempts": 1, "reached": true}]}}})");
     ASSERT_TRUE(answers);
     const Mark mark = mark_of(*answers, "folder/x.json");
-    EXPECT_EQ(marks_csv({mark}),
-              "name,finished,answered,right,hints,challenges,revealed,labs,student,problem\n\"Ada, "
-              "the =1st\",1,2,1,2,1,0,0,,\n");
+    EXPECT_EQ(
+        marks_csv({mark}),
+        "name,finished,answered,right,hints,challenges,revealed,labs,student,problem,questions\n"
+        "\"Ada, the =1st\",1,2,1,2,1,0,0,,,0\n");
     EXPECT_EQ(mark_of({}, "folder/Grace.json").name, "Grace");
     EXPECT_EQ(csv_field("=1+1"), "'=1+1") << "a spreadsheet would compute it";
     const auto again = Progress::from_json(answers->to_json());
