@@ -138,7 +138,7 @@ lesson:
         hints:
           - {en: "What happened just before each of the earlier rebalances?", zh: "回头看：每次分区换消费者之前，发生了什么？"}
           - {en: "A consumer joined. A consumer that leaves also triggers a rebalance.", zh: "有程序加入。有程序离开时也一样。"}
-          - {en: "Play until all five consumers are running. Then right-click one and shut it down.", zh: "到五个程序都在运行的时候，右键点一个 billing 程序，把它关闭。"}
+          - {en: "Play until all five consumers are running. Then use Other action to shut one down.", zh: "到五个程序都在运行的时候，用“其他操作”关闭一个 billing 消费者。"}
         solution:
           - at: 14s
             do: {shutdown: billing-2}

@@ -132,7 +132,7 @@ lesson:
         - text: {en: "Now: they are below the high watermark", zh: 现在：它们已在高水位之下}
           right: {message.sent: {api: Fetch, kind: response, from: broker-1, to: billing}}
       hints:
-        - {en: "Look at the green marker in the leader's log. Where was it before, and where is it now?", zh: "看 Leader 日志里的绿色标记：刚才在哪儿，现在在哪儿？"}
+        - {en: "Look at the HW flag in the leader's log. Where was it before, and where is it now?", zh: "看 Leader 日志里的 HW 小旗：刚才在哪儿，现在在哪儿？"}
         - {en: "Consumers get only records that all in-sync replicas have.", zh: "消费者只能读到所有同步副本都有的消息。"}
         - {en: "Consumers can read a record as soon as it is below the high watermark.", zh: "低于高水位的消息，从这一刻起就可以读。"}
       until: {message.sent: {api: Fetch, kind: response, from: broker-1, to: billing}}
@@ -187,7 +187,7 @@ lesson:
       hints:
         - {en: "After the leader appends the orders, what does it wait for before it responds?", zh: "看 Leader 刚写完订单的时候：它在等谁，才肯回复？"}
         - {en: "It waits for both followers, so one slow follower is enough.", zh: "它在等两个 Follower。只要有一个慢就够了。"}
-        - {en: "Play until broker-1 has the orders. Then right-click broker-2 and pause it for 2 s.", zh: "播放到订单写入 broker-1，再右键点 broker-2，让它暂停 2 秒。"}
+        - {en: "Play until broker-1 has the orders. Then use Other action to pause broker-2 for 2 s.", zh: "播放到订单写入 broker-1，再用“其他操作”让 broker-2 暂停 2 秒。"}
       solution:
         - when: {record.appended: {record: shop/1, node: broker-1}}
           do: {pause: broker-2}

@@ -5,9 +5,9 @@ title:
 summary:
   en: >-
     How do messages stay in order? Where is a message stored? There are five customers, three partitions and one
-    consumer. The link to one leader is slow, so its partition is read late. A customer's records stay in order if
+    consumer. The link to one leader is slow, so the partitions are not read in step. A customer's records stay in order if
     they share a partition, but not if they are spread across partitions.
-  zh: 怎么保证有序？消息存在哪里？五位顾客、三个分区、一个消费者。到某个 Leader 的链路很慢，它的分区总是晚到。同一位顾客的消息落在同一个分区，顺序不变；若轮流发往所有分区，顺序就乱了。
+  zh: 怎么保证有序？消息存在哪里？五位顾客、三个分区、一个消费者。到某个 Leader 的链路很慢，各分区的读取进度因此不一致。同一位顾客的消息落在同一个分区，顺序不变；若轮流发往所有分区，顺序就乱了。
 group: basics
 teaches: [partition, key]
 source: "Kafka documentation, design, 4.4 Load balancing"
@@ -170,7 +170,7 @@ lesson:
         hints:
           - {en: "Which broker is the leader of orders/2, and which is the follower?", zh: 看 orders/2：哪个 Broker 是 Leader，哪个在跟随？}
           - {en: "A follower takes over when the leader fails. Both have the same orders.", zh: Leader 不在了，Follower 才会顶上。两边存着同样的订单。}
-          - {en: "After all orders are acknowledged, right-click broker-3 and crash it.", zh: 等 shop 的订单都已确认，右键点 broker-3，让它宕机。}
+          - {en: "After all orders are acknowledged, crash broker-3.", zh: 等 shop 的订单都已确认，让 broker-3 宕机。}
         solution:
           - when: {batch.acknowledged: {record: shop/30}}
             do: {crash: broker-3}
@@ -299,7 +299,7 @@ lesson:
         hints:
           - {en: "Which broker is labeled Leader for orders/1?", zh: 看三个 Broker：哪个在 orders/1 旁写着 Leader？}
           - {en: "If that broker fails, orders/1 is unavailable until the follower takes over. orders/0 has a different leader.", zh: 没有它，orders/1 就没有 Leader，直到 Follower 接手。orders/0 另有 Leader。}
-          - {en: "Play until the shop sends its first orders. Then right-click broker-2 and crash it.", zh: 播放到第一批订单发出，再右键点 broker-2，让它宕机。}
+          - {en: "Play until the shop sends its first orders. Then crash broker-2.", zh: 播放到第一批订单发出，再让 broker-2 宕机。}
         solution:
           - when: {record.sent: {record: shop/1}}
             do: {crash: broker-2}
@@ -315,7 +315,6 @@ lesson:
         hints:
           - {en: "Look at the logs. How many partitions hold one customer's orders?", zh: 看日志：同一位顾客的订单在几个分区里？}
           - {en: "Just one, so they could be reordered only in flight. Drop a request and see which batch the leader accepts first.", zh: 只在一个，所以只有在路上才可能颠倒。丢一个请求，看 Leader 先收下什么。}
-          - {en: "It may be impossible.", zh: 也有可能根本做不到。}
         impossible:
           en: "It can't be done. One thread reads the partition, and the producer is idempotent, so the leader accepts its batches only in sequence."
           zh: 做不到：同一个分区、一个线程，而且生产者是幂等的，Leader 只按发送的先后收下它的批次。

@@ -83,7 +83,7 @@ lesson:
       answers:
         - text: {en: Once, zh: 一份}
           right: {dup-log: 0}
-          why: {en: "Idempotence is off, so the new leader can't detect the duplicate.", zh: 它的批次没有编号，新 Leader 认不出重复。}
+          why: {en: "Idempotence is off, so the new leader can't detect the duplicate.", zh: 没有开启幂等，新 Leader 无法识别重复。}
         - text: {en: Twice, zh: 两份}
           right: {dup-log: 1}
       reveal:

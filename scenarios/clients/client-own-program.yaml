@@ -59,7 +59,7 @@ lesson:
       answers:
         - text: {en: "Order 3 once", zh: 一条订单 3}
           right: {dup-log: 0}
-          why: {en: "That requires idempotence, which librdkafka doesn't enable by default.", zh: 那需要给批次编号，而这个库默认不编号。}
+          why: {en: "That requires idempotence, which librdkafka doesn't enable by default.", zh: 那需要开启幂等，而 librdkafka 默认不开启。}
         - text: {en: "Order 3 twice", zh: 两条订单 3}
           right: {dup-log: 1}
         - text: {en: "No order 3", zh: 没有订单 3}
@@ -72,7 +72,7 @@ lesson:
       focus: [orders/0]
       reveal:
         en: "Order 3 twice. By default, librdkafka retries but is not idempotent, so its batches have no [[sequence-number|sequence numbers]]."
-        zh: 两条：它默认会重发，而默认的批次没有[[sequence-number|编号]]。
+        zh: 订单 3 出现两次：librdkafka 默认会重试，但不开启幂等，批次没有[[sequence-number|序列号]]。
     - compare: java
       pace: express
       look: [retries, dup-log]

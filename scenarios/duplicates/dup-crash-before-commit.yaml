@@ -147,14 +147,13 @@ lesson:
         zh: 手里拿得少，重做的就少。代价是每笔订单都要提交一次。
     - try:
         en: "Now a deduplication table stores each order ID in the same transaction as the charge. Make any customer pay twice."
-        zh: 换成去重表，订单号和扣款一起记下：让任意一位顾客被扣两次款。
+        zh: 现在改用去重表，订单号和扣款在同一个事务中写入。请让任意一位顾客被扣两次款。
       in: inbox
       goal: {dup-effect: {charge: ">= 1"}}
       acts: {allow: [crash, pause], at.most: 1}
       hints:
         - {en: "Crash a consumer between the charge and the offset commit. Watch the database when the order is redelivered.", zh: 在扣款和提交之间让程序宕机，看订单再来时数据库怎么做。}
-        - {en: "One transaction stores the order ID and the charge. Can one exist without the other?", zh: 订单号和扣款一起记下：会不会只有其中一个？}
-        - {en: "It may be impossible.", zh: 也有可能根本做不到。}
+        - {en: "One transaction stores the order ID and the charge. Can one exist without the other?", zh: 订单号和扣款在同一个事务中写入：会不会只有其中一个生效？}
       impossible:
         en: "It can't be done. The order is redelivered, but the database already has its ID and rejects the second charge."
         zh: 做不到：订单会再来，扣款不会再有。数据库认得这个号。
@@ -176,7 +175,7 @@ lesson:
         zh: “至少一次”没有上限：每宕机一次，都可能多扣一次。
   takeaway:
     en: "After a crash, records after the last commit are processed again. Make the side effect idempotent, or store the ID in the same transaction."
-    zh: 做完却没提交的，会再做一遍。要么让重复无害，要么把“已做”和业务效果一起记下。
+    zh: 宕机后，上次提交之后的消息会被重新处理。要么让业务操作幂等，要么在同一个事务中记录消息 ID。
   practice:
     settings: [enable.auto.commit, max.poll.records, session.timeout.ms, max.poll.interval.ms]
     signs:

@@ -106,7 +106,7 @@ lesson:
         zh: 一份：Leader 认出了第一次的编号（[[idempotent-producer]]）。
   takeaway:
     en: "Some errors mean that the write was rejected. Others leave the outcome unknown, and only idempotence makes those safe to retry."
-    zh: 有的错误是“现在不行”，有的是“我也不知道”。只有带编号的批次，重试才安全。
+    zh: 有的错误表示写入被拒绝，有的表示结果未知。对于后者，只有开启幂等才能安全重试。
   practice:
     settings: [enable.idempotence, min.insync.replicas, request.timeout.ms, replica.lag.time.max.ms]
     signs: {en: "Duplicates right after a period when UnderMinIsrPartitionCount was above zero.", zh: 在 UnderMinIsrPartitionCount 大于零的时段之后，出现重复消息。}

@@ -117,7 +117,7 @@ lesson:
           right: {dup-effect: {charge: 0}, lost-effect: {charge: 0}}
         - text: {en: "No charge: the two consumers block each other", zh: 一次也没有：两个程序互相卡住}
           right: {lost-effect: {charge: ">= 1"}}
-          why: {en: "One transaction commits first, and it succeeds.", zh: 总有一个先到，先到的会成功。}
+          why: {en: "One transaction commits first, and it succeeds.", zh: 总有一个事务先提交，它会成功。}
       hints:
         - {en: "What detects the duplicate now: the consumer or the database?", zh: 现在由谁决定：程序，还是数据库？}
       reveal:
@@ -148,7 +148,6 @@ lesson:
       hints:
         - {en: "Pause a consumer just before it charges. Watch how the database responds when the consumer resumes.", zh: 在扣款前一刻让程序暂停，看它醒来时数据库怎么说。}
         - {en: "The database accepts each order ID only once, from any consumer.", zh: 同一个号，无论谁拿来，数据库只收一次。}
-        - {en: "It may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It can't be done. The order ID and the charge are written atomically, and the database accepts each ID only once."
         zh: 做不到：订单号和扣款要么一起写入，要么都不写，而一个号只收一次。
@@ -163,7 +162,7 @@ lesson:
     says: ["duplicate key value violates unique constraint", UNKNOWN_MEMBER_ID, CommitFailedException]
   simplified:
     en: "Here, the charge is a row in the same database. A real bank is not part of your transaction. Send it the order ID as an idempotency key, so that it can reject duplicates."
-    zh: 这里的扣款只是同一个数据库里的一行。真正的银行不在你的事务里：要把订单号一起发过去，由银行来拒绝重复。
+    zh: 这里的扣款只是同一个数据库里的一行。真正的银行不在你的事务里：要把订单号作为幂等键发过去，由银行来拒绝重复。
   notes:
     en: "Common misconceptions: “We check first, so nothing can happen twice”; “SELECT and INSERT are in one transaction, so it's safe” (at common isolation levels, both consumers can find nothing). On the board: draw a column for each consumer, with its check and its charge. Then move the second consumer's two steps between the first one's. Ask: how long must the deduplication table keep an order ID?"
     zh: 常见误解：“我们先查过，不会重复”；“SELECT 和 INSERT 在同一个事务里就够了”（常用隔离级别下，两边可能都查不到）。板书：画两列，每列标出“查”和“扣”，再把第二列的两个点挪到第一列的两点之间。可以追问：去重表要把订单号记多久？

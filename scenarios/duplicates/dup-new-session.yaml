@@ -96,7 +96,7 @@ lesson:
         zh: 只有一份，但靠的是运气：要是宕机再早一瞬，订单 3 就哪里都没有。
   takeaway:
     en: "Idempotence covers only the producer's own retries. After a restart or a second send(), you have to deduplicate by business ID."
-    zh: Broker 只认得出生产者自己的重试。重启之后，或再调用一次 send()，就只能靠订单自己的 ID。
+    zh: 幂等只覆盖生产者自己的重试。重启之后，或再次调用 send()，就只能按业务 ID 去重。
   practice:
     settings: [enable.idempotence, transactional.id]
     signs: {en: "The same business ID appears at two offsets with different producer IDs. kafka-dump-log shows the producer IDs.", zh: 同一个业务 ID 出现在两个偏移量上，而生产者 ID 不同：用 kafka-dump-log 可以看到。}

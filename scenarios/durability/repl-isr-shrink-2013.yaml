@@ -214,7 +214,6 @@ lesson:
       hints:
         - {en: "How many replicas have an order by the time it is acknowledged?", zh: 看现在每个响应背后有几份拷贝。}
         - {en: "Crash one of those brokers. Does the next leader have the order?", zh: 让其中一个 Broker 宕机：下一任 Leader 有这笔订单吗？}
-        - {en: "The goal may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It can't be done. Every acknowledged order is on at least two replicas, and a replica that might be missing one can't become leader."
         zh: 做不到：每个响应背后至少有两份拷贝，可能缺消息的副本也当不上 Leader。

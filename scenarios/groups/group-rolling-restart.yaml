@@ -149,7 +149,7 @@ lesson:
       hints:
         - {en: "Watch a restart. How long does the group keep a member's partitions for it?", zh: 看一次重启：程序的座位会留多久？}
         - {en: "Until the session times out. After that, the partitions are reassigned.", zh: 留到会话超时。回来得更晚，座位就给了别人。}
-        - {en: "Right-click a billing consumer and pause it for 60 s.", zh: 右键点一个 billing 程序，让它暂停 60 秒。}
+        - {en: "Use Other action to pause a billing consumer for 60 s.", zh: 用“其他操作”让一个 billing 消费者暂停 60 秒。}
       solution:
         - at: 7s
           do: {pause: billing-2}

@@ -47,7 +47,7 @@ lesson:
   steps:
     - say:
         en: "The shop, a new idempotent producer, sends five batches, each with a sequence number. The first is rejected with a retriable error."
-        zh: 一个新的 shop 同时发出头五笔订单，五个批次都有编号。第一个暂时被拒绝：请重试。
+        zh: shop 是一个新的幂等生产者，发出五个带序列号的批次。第一个因可重试的错误被拒绝。
       until: {fault.touched: {fault: 0}}
       focus: [shop, broker-1]
       pace: express

@@ -220,7 +220,6 @@ lesson:
       hints:
         - {en: "How many brokers have an order when the shop receives the response?", zh: 看 shop 收到响应时，有几个 Broker 存着这笔订单。}
         - {en: "Crash one of them. Which broker becomes the leader, and does it have the order?", zh: 让其中一个宕机：谁接任 Leader，它有这笔订单吗？}
-        - {en: "It may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It can't be done. All in-sync replicas have an order before it is acknowledged, and the next leader is one of them."
         zh: 做不到：得到响应之前，全部同步副本都已写入，而只有同步副本才能接任 Leader。

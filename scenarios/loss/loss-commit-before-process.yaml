@@ -66,7 +66,7 @@ lesson:
         - text: {en: "Order 6, the next one to arrive", zh: 订单 6：下一笔新来的}
           right: {lost-effect: {charge: ">= 1"}}
       hints:
-        - {en: "Look at the first consumer's card. What is its committed offset?", zh: 看第一个程序的方框里，“已提交”后面是几？}
+        - {en: "Look at the consumer group. What is its committed offset?", zh: 看消费组：已提交的偏移量是多少？}
       until: {position.reset: {partition: orders/0}, nth: 2}
       pace: express
       reveal:
@@ -152,7 +152,6 @@ lesson:
       hints:
         - {en: "Billing commits, then charges. Which consumer could charge an order a second time?", zh: 看两件事的先后：先提交，后扣款。谁还会再扣一次？}
         - {en: "Crash billing between the commit and the charge, and see which order is read next.", zh: 在两者之间让 billing 宕机，看接下来读到哪笔订单。}
-        - {en: "It may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It can't be done. An order's offset is committed before the charge, so no consumer reads that order again."
         zh: 做不到：扣款之前必定已经提交，没有人会再读到它。

@@ -116,7 +116,7 @@ lesson:
           right: {ghost-effect: 0, lost-effect: 0}
         - text: {en: "Orders without messages are rolled back", zh: 没发出消息的订单会回滚}
           right: {sent: 2}
-          why: {en: "The transactions are already committed. The relay sends the messages later.", zh: 存好就是存好了，转发程序会补发。}
+          why: {en: "The transactions are already committed. The relay sends the messages later.", zh: 事务已经提交，转发程序稍后会发送这些消息。}
       hints:
         - {en: "What does the relay find after the restart?", zh: 重启之后，转发程序会看到什么？}
       reveal:
@@ -147,14 +147,13 @@ lesson:
       acts: {allow: [crash, lose], at.most: 1}
       hints:
         - {en: "Check the shop's database after a crash. Is there ever an order without its message?", zh: 宕机之后看 shop 的表：会不会有订单却没有消息？}
-        - {en: "One transaction saves both. The relay sends any pending messages after the restart.", zh: 两者是一步存下的。没发出的，重启后会再发。}
-        - {en: "It may be impossible.", zh: 也有可能根本做不到。}
+        - {en: "One transaction saves both. The relay sends any pending messages after the restart.", zh: 两者在同一个事务中保存。尚未发送的消息，转发程序重启后会补发。}
       impossible:
         en: "It can't be done. An order and its message are saved atomically, and the relay retries until the message is acknowledged."
         zh: 做不到：订单和消息要么一起存下，要么都没有，而转发程序不会放弃。
   takeaway:
     en: "A database write and a Kafka send are not atomic. Save the order and its message in one transaction, and have a relay send the message."
-    zh: 两个系统很难同时写成。只写一个，订单和消息一起写，再由转发程序告诉另一个。
+    zh: 写数据库和发送到 Kafka 不是原子操作。在同一个事务中保存订单和消息，再由转发程序发送。
   practice:
     settings: [acks, enable.idempotence, delivery.timeout.ms]
     signs:

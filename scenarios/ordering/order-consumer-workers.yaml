@@ -149,7 +149,6 @@ lesson:
       hints:
         - {en: "How many threads process one customer's orders?", zh: 看同一位顾客的订单：有几个线程在处理？}
         - {en: "Crash billing in the middle of an order, and see where it resumes.", zh: 处理到一半时让 billing 宕机，看它从哪笔重新开始。}
-        - {en: "The goal may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It can't be done. Each customer's orders pass through one partition, one queue and one thread, so they stay in sequence."
         zh: 做不到：每位顾客都是一份日志、一个队、一个线程，谁也超不过谁。

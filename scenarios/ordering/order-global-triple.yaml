@@ -186,7 +186,7 @@ lesson:
       hints:
         - {en: "Look at w2 and a2, the second order from each producer. Which was placed first?", zh: 看两个商店的第二笔订单 w2 和 a2：哪一笔先下单？}
         - {en: "The record that arrives later gets the higher offset, even if it was sent first.", zh: 不管谁先下单，谁到得晚，谁就排在后面。}
-        - {en: "Pause while w2 is in flight, right-click its request and delay it by 1 s.", zh: 等 w2 在途时停下，右键点它的请求，延迟 1 秒。}
+        - {en: "Pause while w2 is in flight, and use Other action to delay its request by 1 s.", zh: 等 w2 在途时停下，用“其他操作”把它的请求延迟 1 秒。}
       solution:
         - when: {message.sent: {api: Produce, kind: request, to: broker-1}, nth: 3}
           do: {delay: 20ms}
@@ -202,7 +202,6 @@ lesson:
       hints:
         - {en: "How many requests are in flight at the same time?", zh: 看同时在途的请求有几个。}
         - {en: "Reordering needs two requests in flight. Drop a request and see what is sent next.", zh: 要超过，旁边得先有别人。丢一个请求，看接下来发出的是谁。}
-        - {en: "The goal may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It can't be done here. Only one request is in flight at a time, and one thread processes one partition in sequence."
         zh: 在这里做不到：发送、存储、处理都是一次一个，谁也插不进来。

@@ -101,7 +101,7 @@ lesson:
       look: [order-log, retries, failed]
       ask:
         en: "Five requests are in flight again, but idempotence gives each batch a sequence number. 3 arrives before 2. What does the leader do with 3?"
-        zh: 仍是五个在途，但批次带有给 Leader 看的编号。3 到达时还缺 2，Leader 会怎么处理 3？
+        zh: 仍有五个请求在途，但幂等让每个批次带上序列号。3 比 2 先到，Leader 会怎么处理 3？
       answers:
         - text: {en: "It rejects it, and the shop retries", zh: 拒绝它，由 shop 再发一次}
           right: {order-log: 0, retries: ">= 2"}
@@ -117,29 +117,28 @@ lesson:
         zh: 3、4、5 都被拒绝：编号有缺口。它们跟在 2 后面重新到来。五个在途，顺序不乱。
     - try:
         en: "Your turn. Idempotence is off, and three orders got ahead of order 2. Reject or drop one more request to cause more reordering."
-        zh: 轮到你了，用第一个 shop：有三笔超过了订单 2。再拒绝或弄丢一个请求，让更多订单被超过。
+        zh: 轮到你了。幂等已关闭，有三笔订单超过了订单 2。再拒绝或丢弃一个请求，造成更多乱序。
       goal: {order-log: ">= 4", acked: 5}
       acts: {allow: [answer, lose], at.most: 1}
       hints:
         - {en: "Look at the five requests in flight. Three got ahead of order 2. Which other order could fall behind?", zh: 看在途的五个请求：订单 2 被三笔超过了。还有谁也能被超过？}
         - {en: "A rejected batch is retried, so it is appended after the accepted ones.", zh: 被拒绝的要重发，排到已收下的后面。}
-        - {en: "Pause before the first request arrives, right-click the request for order 3 and respond with an error.", zh: 在第一个请求到达之前停下，右键点订单 3 的请求，用错误回复它。}
+        - {en: "Pause before the first request arrives, and use Other action to respond to the request for order 3 with an error.", zh: 在第一个请求到达之前停下，用“其他操作”对订单 3 的请求返回错误。}
       solution:
         - when: {message.delivered: {api: Produce, kind: request, from: shop, to: broker-1}, nth: 3}
           do: {answer: NOT_ENOUGH_REPLICAS}
       debrief:
         en: "Without idempotence, a retried batch is appended after later batches that succeeded. A broker restart can cause many retries."
-        zh: 被拒绝的都得排到队尾。Broker 重启时，被拒绝的可不少。
+        zh: 不开启幂等时，重试的批次会排在后发却先成功的批次之后。Broker 重启会引发大量重试。
     - try:
         en: "Now idempotence is on. Swap any two orders in the log."
-        zh: 再用带编号的批次：让任意两笔订单颠倒。
+        zh: 现在开启了幂等。请让日志中的任意两笔订单颠倒。
       in: idempotence
       goal: {order-log: ">= 1"}
       acts: {allow: [lose, crash], at.most: 1}
       hints:
         - {en: "Watch the leader. What does it do with order 3 while order 2 is missing?", zh: 看 Leader：订单 2 还没到时，它怎么处理订单 3？}
         - {en: "Drop the request for order 2, and see which order is appended first.", zh: 弄丢订单 2 的请求，看日志里谁在前。}
-        - {en: "The goal may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It can't be done. The leader checks sequence numbers, so it appends order 3 only after order 2."
         zh: 做不到：没有 2 号，Leader 就不会追加 3 号。
@@ -155,4 +154,4 @@ lesson:
   simplified: {en: "The error is injected for a single request.", zh: 这次拒绝是人为安排的，只针对一个请求。}
   notes:
     en: "Ask: why do the defaults (five requests in flight, with idempotence) give both high throughput and ordering?"
-    zh: 可以追问：默认配置（五个在途且带编号）为什么既快又有序？
+    zh: 可以追问：默认配置（五个请求在途，开启幂等）为什么既快又有序？

@@ -151,7 +151,6 @@ lesson:
       hints:
         - {en: "Where does billing resume after a crash?", zh: 看宕机之后，billing 从哪里继续。}
         - {en: "Billing does not move past order 3 until it has processed it.", zh: 订单 3 没做完，billing 就不会往后走。}
-        - {en: "The goal may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It cannot be done: billing always returns to order 3 first. Retrying forever preserves the ordering of the partition."
         zh: 做不到：无论发生什么，billing 都会先回到订单 3。这正是“一直重试”的意义。

@@ -91,7 +91,7 @@ lesson:
           right: {lost-effect: {charge: 0}, dup-effect: {charge: 0}}
         - text: {en: "All five are charged, the first two twice", zh: 五笔都扣，但前两笔扣了两次}
           right: {dup-effect: {charge: ">= 1"}}
-          why: {en: "Billing marks a row as done in the same transaction as the charge.", zh: 表里记着哪些做完了，而且是和扣款一起记下的。}
+          why: {en: "Billing marks a row as done in the same transaction as the charge.", zh: billing 在扣款的同一个事务中把这一行标记为已完成。}
         - text: {en: "Three are still not charged", zh: 还是少三笔}
           right: {lost-effect: {charge: ">= 1"}}
           why: {en: "They are in the table, and billing now scans it.", zh: 它们在表里，这次有人去看。}
@@ -127,7 +127,6 @@ lesson:
       hints:
         - {en: "Crash billing at any point, and watch what it does first when it restarts.", zh: 随便什么时候让它宕机，看它重启后先看哪里。}
         - {en: "A power cut loses only data that is not on disk yet. Does billing commit offsets for such orders?", zh: 断电只会带走还没落盘的。这样的订单它会提交吗？}
-        - {en: "The goal may be impossible.", zh: 也有可能根本做不到。}
       impossible:
         en: "It cannot be done: billing commits offsets only for orders that are already on its disk, and it scans the table at every startup."
         zh: 做不到：它只提交已经写到磁盘上的，而且每次启动都会去看。

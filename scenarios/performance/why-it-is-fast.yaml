@@ -5,7 +5,7 @@ summary:
     Why is Kafka fast? The shop writes as fast as it can, and then billing reads everything. Another consumer, desk,
     waits for returns that never arrive. Each variant turns off one technique that Kafka or the operating system uses
     for speed. The table at the end of the report shows the effect on throughput, CPU time or requests.
-  zh: Kafka 为什么快？shop 全速写入，随后 billing 从头读完，还有一个柜台一直在等不会来的退货。每个变体关掉一项提速手段；报告末尾的表格告诉你代价。
+  zh: Kafka 为什么快？shop 全速写入，随后 billing 从头读完，还有一个消费者 desk 一直在等不会来的退货。每个变体关掉一项提速手段；报告末尾的表格告诉你代价。
 group: performance
 teaches: [record-batch, page-cache, partition, request]
 source:
@@ -91,8 +91,8 @@ lesson:
   table: true
   steps:
     - say:
-        en: "Every technique is on. The shop writes as fast as it can, in large batches. Billing will read everything later."
-        zh: 这里样样都开着。shop 用很大的批次全速写入，之后 billing 从头读完。
+        en: "Every technique is on. The shop writes large batches to brokers with hard disks, as fast as it can. Billing will read them later."
+        zh: 所有优化都已开启，Broker 使用机械硬盘。shop 用大批次全速写入，之后 billing 从头读完。
       until: {batch.acknowledged: {record: shop/1}}
       focus: [shop]
       pace: express
@@ -127,7 +127,7 @@ lesson:
         en: "The orders compress to a quarter of their size. How fast does the shop write without compression?"
         zh: 订单能压到四分之一。不压缩呢？
       answers:
-        - text: {en: "Just as fast, and it saves CPU", zh: 没变化：还省了处理器}
+        - text: {en: "Just as fast, and it saves CPU", zh: 一样快，而且更省 CPU}
           right: {compare: [{metric: produce.throughput, variant: story, at.least: 0.7x}]}
           why: {en: "The network and the disks now carry four times as much data.", zh: 网络和磁盘要搬的数据多了三倍。}
         - text: {en: "About a quarter as fast", zh: 大约四分之一}
@@ -146,8 +146,8 @@ lesson:
       until: {batch.acknowledged: {record: shop/2000}}
       look: [produce.throughput]
       ask:
-        en: "Now write-behind is off: the broker must [[fsync|fsync]] each batch before it continues. How fast does the shop write?"
-        zh: "现在不用延迟写：每个批次都要先落盘（[[fsync]]）才能往下走。有多快？"
+        en: "Now write-behind is off: the broker must [[fsync|fsync]] each batch to its hard disk (HDD) first. How fast does the shop write?"
+        zh: "现在关闭延迟写：每个批次都要先 [[fsync]] 到机械硬盘。shop 写得多快？"
       answers:
         - text: {en: "About as fast: the disk gets the same bytes", zh: 差不多：写盘的字节一样多}
           right: {compare: [{metric: produce.throughput, variant: story, at.least: 0.5x}]}
@@ -156,7 +156,7 @@ lesson:
           right: {compare: [{metric: produce.throughput, variant: story, at.most: 0.1x}]}
         - text: {en: "Faster: fewer writes pile up", zh: 更快：不会积压}
           right: {compare: [{metric: produce.throughput, variant: story, at.least: 1.2x}]}
-          why: {en: "Writes that accumulate in the page cache reach the disk together, which is faster.", zh: 在内存里攒着，正好可以一口气写完。}
+          why: {en: "Writes that accumulate in the page cache reach the disk together, which is faster.", zh: 写入先积累在页缓存中，再一起落盘，这样更快。}
       hints:
         - {en: "An HDD has to seek for each fsync.", zh: 机械硬盘每次都得先找到位置。}
       reveal:
@@ -167,8 +167,8 @@ lesson:
       focus: [billing]
       look: [consume.throughput]
       ask:
-        en: "Now the log is scattered across the disk in 4 KiB blocks, so reading it takes random I/O. How fast does billing read?"
-        zh: 现在日志分成 4 KiB 的小块散落在磁盘上，顺序读写变成了随机读写。billing 读得多快？
+        en: "Now the log is scattered across the HDD in 4 KiB blocks, so reading it takes random I/O. How fast does billing read?"
+        zh: 现在日志分成 4 KiB 的小块散落在机械硬盘上，顺序读写变成了随机读写。billing 读得多快？
       answers:
         - text: {en: "Half as fast", zh: 慢一半}
           right: {compare: [{metric: consume.throughput, variant: story, at.least: 0.2x}]}
@@ -222,7 +222,7 @@ lesson:
       look: [requests.fetch]
       ask:
         en: "Another consumer, desk, waits for returns. Without long polling, the broker responds even when it has no records. What increases?"
-        zh: 柜台在等退货。现在没有退货 Broker 也立刻回答它。什么变多了？
+        zh: 另一个消费者 desk 在等退货消息。关闭长轮询后，没有消息 Broker 也立刻响应。什么变多了？
       answers:
         - text: {en: "Nothing: there are no returns", zh: 什么也没多：没有退货}
           right: {compare: [{metric: requests.fetch, variant: story, at.most: 1.5x}]}
@@ -230,10 +230,10 @@ lesson:
         - text: {en: "The number of requests, by several times", zh: 请求数，多了好几倍}
           right: {compare: [{metric: requests.fetch, variant: story, at.least: 3x}]}
       hints:
-        - {en: "What does a consumer do after an empty response?", zh: 收到空的响应后，柜台会做什么？}
+        - {en: "What does a consumer do after an empty response?", zh: 收到空的响应后，消费者会做什么？}
       reveal:
         en: "The extra fetches all come back empty. With long polling, an idle consumer costs almost nothing."
-        zh: 全是白问。有了长轮询，等待不花钱。
+        zh: 多出来的拉取请求全是空的。有了长轮询，空闲的消费者几乎没有开销。
     - compare: one-partition
       pace: express
       focus: [billing]
@@ -259,10 +259,10 @@ lesson:
     settings: [batch.size, linger.ms, compression.type, log.flush.interval.messages, fetch.max.wait.ms, num.partitions]
     signs:
       en: "Find the bottleneck first: network, disk, CPU or request rate. A technique speeds up a cluster only if it relieves that bottleneck."
-      zh: 先找瓶颈：网络、磁盘、处理器，还是请求数。只有针对瓶颈的那一行，才会让集群变快。
+      zh: 先找瓶颈：网络、磁盘、CPU，还是请求数。只有针对瓶颈的那一行，才会让集群变快。
   simplified:
     en: "The scenario is scaled down: 80 MB of orders, 8 MiB of page cache per broker, HDDs and a 1 Gbit/s network. Without batching, the shop sends a tenth as many orders. Compression takes no time here. docs/reference/trace.md compares the rows with published measurements."
-    zh: 按比例缩小：80 MB 订单，每台机器 8 MiB 内存，机械硬盘，1 Gbit/s 网络。不攒批时只发十分之一的订单；压缩在这里不花时间。docs/reference/trace.md 把每一行和公开的测量结果作了对照。
+    zh: 按比例缩小：80 MB 订单，每个 Broker 8 MiB 页缓存，机械硬盘，1 Gbit/s 网络。不攒批时只发十分之一的订单；压缩在这里不花时间。docs/reference/trace.md 把每一行和公开的测量结果作了对照。
   notes:
     en: "Before the lesson, have the class guess a factor for each row. `brokerscope run why-it-is-fast` prints the same table. Use --set to change the hardware (an SSD, or ten times the bandwidth) and see which rows matter then."
     zh: 上课前让每个人先给每一行写下一个倍数。`brokerscope run why-it-is-fast` 会打印同一张表；用 --set 换一种机器（固态硬盘、快十倍的网络），就会看到别的行变得重要。
