@@ -12,6 +12,7 @@ GATE = " --require at-least-once --faults one-broker --runs 4"
 SAFE = {
     "acks": "all",
     "auto.offset.reset": "earliest",
+    "enable.idempotence": "true",
     "enable.auto.commit": "false",
     "enable.auto.offset.store": "false",
     "replication.factor": "3",
@@ -34,7 +35,11 @@ def state_of(report):
     return {
         row["name"]: (
             row,
-            [(one["rule"], one["text"], one["accepted"]) for one in report["problems"] if one["row"] == row["name"]],
+            [
+                (one["rule"], one["text"], one["accepted"])
+                for one in report["problems"]
+                if one["row"] == row["name"]
+            ],
         )
         for row in report["inventory"]
     }
@@ -54,7 +59,9 @@ def test_advice_clears_its_row_and_no_other(audit, seed):
         before = state_of(report)
         # An answer can raise the next question: a library, and then its settings.
         for _ in range(3):
-            problems = [one for one in report["problems"] if one["row"] == name and not one["accepted"]]
+            problems = [
+                one for one in report["problems"] if one["row"] == name and not one["accepted"]
+            ]
             if not problems:
                 break
             with Path("brokerscope.audit.yaml").open("a") as file:

@@ -25,7 +25,11 @@ def write(audit, name):
         ("test-compose", {"orders": "pass"}, "held for 1 application in"),
         ("kustomize-patch", {"overlays/prod": "pass"}, "PASS"),
         ("kustomize-replicas", {"overlays/prod": "fail"}, "kustomization.yaml:9: error: too-few"),
-        ("two-clusters", dict.fromkeys(["clusters/dev", "clusters/prod", "topics"], "pass"), "PASS"),
+        (
+            "two-clusters",
+            dict.fromkeys(["clusters/dev", "clusters/prod", "topics"], "pass"),
+            "PASS",
+        ),
         (
             "undeclared-topic",
             {"app": "not-judged", "cluster": "pass"},
@@ -33,15 +37,27 @@ def write(audit, name):
         ),
         ("go-default", {"orders": "pass", "payments": "fail"}, "RequiredAcks: kafka.RequireAll"),
         ("python-choice", {"orders": "pass", "mailer": "not-judged"}, "send.py:4: not judged"),
-        ("flux-chart", {"orders": "pass", "deploy/kafka.yaml": "not-judged"}, "helm template kafka"),
+        (
+            "flux-chart",
+            {"orders": "pass", "deploy/kafka.yaml": "not-judged"},
+            "helm template kafka",
+        ),
         ("dockerfile-env", {"orders": "fail"}, "Dockerfile:3: error: acks-not-all"),
         ("words-in-code", {"orders": "pass"}, "PASS"),
         ("log-and-code", {"app": "pass"}, "PASS"),
-        ("ignore-everywhere", {"orders": "not-judged", "payments": "fail"}, "applications > orders"),
+        (
+            "ignore-everywhere",
+            {"orders": "not-judged", "payments": "fail"},
+            "applications > orders",
+        ),
         ("msk-file", {"cluster": "not-judged"}, "is computed"),
         ("dotnet-comment", {"app": "pass"}, "PASS"),
         ("accepted", {"app": "accepted"}, "accepted: acks-not-all"),
-        ("assigned-replicas", {"assigned-replicas.yml": "fail"}, "too-few-replicas (topic refunds)"),
+        (
+            "assigned-replicas",
+            {"assigned-replicas.yml": "fail"},
+            "too-few-replicas (topic refunds)",
+        ),
     ],
 )
 def test_each_row_has_its_verdict(audit, name, verdicts, text):
@@ -114,9 +130,13 @@ def test_a_development_cluster_alone_is_no_pass(audit):
 
 
 def test_code_never_passes_and_no_statement_hides_a_literal(audit):
-    code = "from kafka import KafkaProducer\nKafkaProducer(acks={}, sasl_plain_password='Example123')"
+    code = (
+        "from kafka import KafkaProducer\nKafkaProducer(acks={}, sasl_plain_password='Example123')"
+    )
     audit.write({"requirements.txt": "kafka-python==2.0.2", "a.py": code.format("'all'")})
     assert audit("." + GATE, code=1).startswith("NOT JUDGED")
+    audit.write({"brokerscope.audit.yaml": "applications: {app: {settings: {}}}"})
+    assert "settings: {acks: VALUE}" in audit("." + GATE, code=1)
     for entry in ["settings: {acks: all}", "accept: {settings: reviewed}"]:
         audit.write({"brokerscope.audit.yaml": f"applications: {{app: {{{entry}}}}}"})
         audit.write({"a.py": code.format("'all'")})
@@ -132,7 +152,9 @@ def test_a_named_log_answers_only_for_its_application(audit):
     for name in "ab":
         audit.write({f"{name}/application.properties": "spring.kafka.producer.acks=${ACKS}"})
     shutil.rmtree("src")
-    audit.write({".gitignore": "*.log", "brokerscope.audit.yaml": "applications:\n a: {log: startup.log}"})
+    audit.write(
+        {".gitignore": "*.log", "brokerscope.audit.yaml": "applications:\n a: {log: startup.log}"}
+    )
     rows = audit.rows("." + GATE)
     assert {name: row["verdict"] for name, row in rows.items()} == {"a": "pass", "b": "not-judged"}
 

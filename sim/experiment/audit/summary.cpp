@@ -129,14 +129,15 @@ std::vector<SummaryItem> summary_items(const Scan& scan, const TextOptions& opti
         if (problem.is_accepted()) continue;
         std::size_t position =
             positions.try_emplace(likeness(problem), groups.size()).first->second;
-        // The topics of one unit share an item too, and what is not judged does so across units,
-        // as do the files of one chart.
+        // The topics of one unit share an item too. An unknown has one item in each row, or one for
+        // all the topics that have it.
+        const bool is_unknown = problem.level == Problem::Level::not_judged;
         if (position == groups.size() && !options.verbose &&
-            (!problem.topic.empty() || problem.key == "chart")) {
+            (is_unknown || !problem.topic.empty())) {
             const std::string wider =
-                problem.level == Problem::Level::not_judged
-                    ? problem.text
-                    : fmt::format("{} {} {}", problem.unit, problem.rule, problem.fails());
+                !is_unknown ? fmt::format("{} {} {}", problem.unit, problem.rule, problem.fails())
+                : problem.topic.empty() ? fmt::format("{} {}", problem.row, problem.text)
+                                        : problem.text;
             position = positions[likeness(problem)] =
                 positions.try_emplace(wider, position).first->second;
         }

@@ -174,16 +174,23 @@ private:
     void add_defaults(const Use& use, const Roles& roles, bool is_seen) {
         ConfigFile file = file_for(&use, roles);
         const LibraryVersions& defaults = *defaults_of(use);
-        const std::vector<std::string> open = use_code(file);
+        std::set<std::string> names = use_code(file);
         use_defaults(file, defaults);
-        if (stated() != nullptr || is_seen) {
+        if (file.producer) names.insert("acks");
+        if (file.consumer) names.insert("auto.offset.reset");
+        if (file.consumer && file.consumer->library == Library::librdkafka)
+            names.insert({"enable.auto.commit", "enable.auto.offset.store"});
+        // A statement leaves the rest at the defaults, unless the code shows that it sets more.
+        if (stated() != nullptr)
+            std::erase_if(names, [&](const std::string& name) {
+                return find_setting(*stated(), name) != nullptr ||
+                       std::ranges::none_of(application_.assignments, [&](const Assignment& one) {
+                           return one.setting.name == name && !one.is_unsafe();
+                       });
+            });
+        if (is_seen) {
             add_unknowns(file);
-        } else {
-            std::set<std::string> names(open.begin(), open.end());
-            if (file.producer) names.insert("acks");
-            if (file.consumer) names.insert("auto.offset.reset");
-            if (file.consumer && file.consumer->library == Library::librdkafka)
-                names.insert({"enable.auto.commit", "enable.auto.offset.store"});
+        } else if (!names.empty()) {
             file.unknowns.push_back(
                 {.key = "settings",
                  .origin = roles.begin()->second,
@@ -198,10 +205,10 @@ private:
         project_.parts.push_back({fmt::format("{}:{}", row_, defaults.id), std::move(file)});
     }
 
-    /// In rising precedence: safe literals, the user's word, and unsafe literals. Returns the
-    /// settings that are computed, which get a safe value so that no finding rests on a guess.
-    std::vector<std::string> use_code(ConfigFile& file) const {
-        std::vector<std::string> open;
+    /// In rising precedence: the code's other values, the user's word, and unsafe literals. Returns
+    /// the names of the first, which count as safe so that no finding rests on a guess.
+    std::set<std::string> use_code(ConfigFile& file) const {
+        std::set<std::string> open;
         const auto applies = [&](const Assignment& one) {
             return one.role != ConfigRole::topic && client_of(file, one.role);
         };
@@ -212,7 +219,7 @@ private:
             // Other settings may rule out idempotence, and acks alone decides about loss.
             if (one.is_literal() || setting.name != "enable.idempotence")
                 put(client_of(file, one.role).value().settings, std::move(setting));
-            if (!one.is_literal()) open.push_back(one.setting.name);
+            open.insert(one.setting.name);
         }
         if (stated() != nullptr) use_settings(file, *stated());
         for (const Assignment& one : application_.assignments | std::views::reverse) {

@@ -127,7 +127,8 @@ const Token* literal_in(Tokens expression) {
     for (const Token& token : expression) {
         if (token.is("(") || token.is(")") ||
             (token.kind == Token::Kind::word &&
-             is_one_of(token.text, {"short", "int16", "valueOf", "toString", "toShort", "new", "name", "toLowerCase", "lowercase"})))
+             is_one_of(token.text, {"short", "int16", "valueOf", "toString", "toShort", "new",
+                                    "name", "toLowerCase", "lowercase"})))
             continue;
         const bool is_dot = token.is(".") || token.is("::");
         if (!is_dot && (token.kind == Token::Kind::sign || (literal != nullptr && !is_qualified)))
@@ -150,8 +151,8 @@ bool is_type(Tokens expression) {
     const std::string first = lowercase(expression.front().text);
     return expression.front().kind == Token::Kind::word &&
            ((first == "boolean" && expression.size() == 1) ||
-            is_one_of(first, {"string", "str", "int", "short", "number", "bool", "optional", "union",
-                              "any", "literal", "i16", "i32"}));
+            is_one_of(first, {"string", "str", "int", "short", "number", "bool", "optional",
+                              "union", "any", "literal", "i16", "i32"}));
 }
 
 class Scanner {
@@ -239,7 +240,7 @@ private:
         const Tokens value = expression_at(from(sign + 1));
         if (value.empty()) return;
         // Anything else declares, reads or copies a variable of the application's own.
-        if (is_name ? is_one_of(at(sign).text, {"=", ":", "=>", "->", "to", ","})
+        if (is_name            ? is_one_of(at(sign).text, {"=", ":", "=>", "->", "to", ","})
             : at(sign).is("(") ? is_member
             : at(sign).is("=") ? is_member || is_listed
                                : at(sign).is(":") && is_listed && !is_type(value))
