@@ -29,8 +29,14 @@ Explanation explain_program(const Explainable& what, const std::string& language
                      .headline = account.headline,
                      .time_zero = what.scenario.came.time_zero,
                      .cause = account.cause};
+    // The recording holds neither the command nor the output, because they may contain secrets.
     if (!account.fix.empty())
-        made.fix = say.fill("{} This was not tested.", "{}这没有经过验证。", account.fix);
+        made.fix = say.fill(
+            "{} This was not tested. To test it, add --only trial.json to the same crash-test "
+            "command. That file and the program's output.txt were saved with this recording.",
+            "{}这没有经过验证。要验证它，请在同一条 crash-test 命令上加 --only "
+            "trial.json。这个文件和程序的 output.txt 与本录制保存在一起。",
+            account.fix);
     made.summary = say.fill("{} Cause: {}", "{}原因：{}", made.headline, made.cause);
     if (!made.fix.empty()) made.summary += say.fill(" Fix: {}", "修复：{}", made.fix);
     made.account =

@@ -70,8 +70,9 @@ private:
         pad_.sketch.box(rect, 12, {pad_.theme.panel}, {pad_.theme.hairline, 1});
         const Rect line{rect.x + margin, rect.y + 6, rect.width - 2 * margin, 24};
         const double width = pad_.write_name(line, {title}, pad_.bold(18)) + 10;
+        // At the far end, because a browser may set the title in a wider font.
         pad_.write_name({line.x + width, line.y, line.width - width, line.height}, {detail},
-                        pad_.quiet());
+                        pad_.quiet(14, Align::right));
     }
 
     void draw_record(Rect rect, const std::string& name, const scene::CardStyle& style) {

@@ -7,6 +7,7 @@
 #include "sim/teach/lesson/play/staging.h"
 #include "sim/teach/lesson/publish/page.h"
 #include "sim/tell/export/html.h"
+#include "sim/tell/scene/timeline.h"
 
 #include <fmt/format.h>
 
@@ -121,6 +122,14 @@ private:
     const scene::Theme& theme_;
 };
 
+std::string story_of(const ProgramAccount& program) {
+    std::string text = fmt::format("{} {}\n", program.headline, program.cause);
+    for (const ProgramAccount::Step& step : program.steps)
+        if (!step.text.empty())
+            text += fmt::format("\n{}: {}", scene::clock_text(step.time), step.text);
+    return text;
+}
+
 }  // namespace
 
 std::string html_of(const PreparedLesson& prepared, const Glossary& glossary,
@@ -150,8 +159,8 @@ std::string html_of(const Recording& recording, std::string_view language,
     if (program != nullptr) {
         const std::size_t stop = stops.empty() ? 0 : film.frame_at(stops.front());
         html.command = "brokerscope gui recording.trace";
-        html.scenes.push_back({.text = {{program->headline + " " + program->cause}}, .stop = stop});
-        html.takeaway = {{program->fix}};
+        html.scenes.push_back({.text = {{story_of(*program)}}, .stop = stop});
+        html.scenes.back().reveal = html.takeaway = {{program->fix}};
         html.opens_at_stop = true;
     }
     html.films.push_back(std::move(film));
