@@ -20,7 +20,10 @@ def test_a_late_commit_is_required_and_its_recording_names_the_lost_record(proje
         assert phrase in output("explain")
     assert "stored once" in output("export", "--to", "svg")
     output("export", "--to", "html", "--out", "page.html")
-    assert "was never stored" in (project.folder / "page.html").read_text()
+    page = (project.folder / "page.html").read_text()
+    assert "was never stored" in page
+    assert " s: It commits offset" in page
+    assert "--only trial.json" in " ".join(output("explain").split())
 
 
 def test_a_duplicate_is_followed_through_both_of_its_fetches(project, orders):
@@ -44,6 +47,32 @@ def test_a_known_stall_of_librdkafka_is_reported_with_its_evidence(project):
     words = ["two.yaml", *project.trial("retriable-error", "OffsetFetch"), "--env", "LOG_ERRORS=1"]
     done = project.search(*words, "--", "python3", "unchecked.py")
     assert "librdkafka also stalls like this on Apache Kafka" in done.stdout
+
+
+def test_a_stall_is_explained_by_its_record_and_does_not_hide_a_loss(project, orders):
+    words = [*orders, "--topic", "invoices", "--patience", "1s"]
+    words += [*project.trial("fatal-error", "Produce", topic="invoices", nth=2)]
+    words += ["--", "python3", "gets_stuck.py"]
+    stall = project.failure(*words)
+    assert (stall["stalled"], "lost" in str(stall["harm"])) == (True, False)
+    assert "Sending it to invoices failed" in stall["explanation"]
+
+    loss = project.failure("--env", "COMMITS=1", *words)
+    assert loss["harm"][0] == "1 of 5 input records lost, and the program has also stalled"
+    assert "(orders/0, offset 1) was fetched and committed" in loss["harm"][-1]
+    assert "as if it had succeeded" in loss["explanation"]
+    explanation = project.run(project.executable, "explain", loss["recording"]).stdout
+    assert "was never stored" in explanation
+    assert "1 stored once, 0 repeated, 1 lost, 3 still in Kafka" in explanation
+
+
+def test_input_that_waits_for_a_stalled_service_is_not_lost(project, orders):
+    words = [*orders, "--topic", "paid", "--topic", "invoices", "--patience", "1s"]
+    words += ["--service", "pay=python3 stage.py orders paid", "--at-least-once", "topic:invoices"]
+    words += ["--run", "mkdir lock || sleep 1000; exec python3 stage.py paid invoices"]
+    failure = project.failure(*words, *project.trial("kill-before", "SyncGroup"))
+    assert (failure["stalled"], "lost" in str(failure["harm"])) == (True, False)
+    assert " 0 lost" in project.run(project.executable, "explain", failure["recording"]).stdout
 
 
 def test_a_setup_that_writes_into_the_project_is_named(project):

@@ -1,6 +1,7 @@
 """Every input record is accounted for, and faults meet the program in the middle of its work."""
 
 import json
+import re
 
 import pytest
 
@@ -28,12 +29,44 @@ def test_fewer_results_than_input_pass_only_with_their_count(project, orders):
     assert project.report(*total, *words)["verdict"] == "passed"
 
 
+@pytest.mark.parametrize(
+    ("starts", "doubt"),
+    [
+        # Before and after its group is given offsets.
+        ("1 2", "skipped records of orders, although group billing had committed offsets"),
+        # In the trial, but not in its repetitions.
+        ("3", "Failed once, but not again"),
+    ],
+)
+def test_a_consumer_that_sometimes_ignores_its_offsets_does_not_pass(project, orders, starts, doubt):
+    project.environment |= {"STARTS": str(project.folder / "starts"), "BAD_STARTS": starts}
+    words = [*orders, *OUT, *project.trial("lose-response", "OffsetCommit"), "--jobs", "1"]
+    report = project.report(*words, "--", "python3", "ignores_offsets.py")
+    assert report["verdict"] == "inconclusive"
+    assert doubt in report["doubts"][0]
+
+
 def test_a_failover_does_not_expire_a_running_member(project, orders):
     trial = project.trial("failover", "Produce", topic="invoices")
     words = [*orders, "--topic", "invoices", *trial]
     failure = project.failure(*words, "--", "python3", "acks_one.py")
     assert "acks=all" in failure["fix"]
     assert "order-1" in failure["differences"][0]["missing"][0]
+
+
+def test_skipped_time_waits_for_the_heartbeats_of_a_kip_848_member(project):
+    settings = {"session.timeout.ms": 8000, "heartbeat.interval.ms": 500}
+    words = ["two.yaml", *project.trial("failover", "Produce", topic="invoices")]
+    for name, value in settings.items():
+        for prefix in ("group.consumer", "group.consumer.min"):
+            words += ["--set", f'cluster.config."{prefix}.{name}"={value}']
+    # A new coordinator would start the session again, so this group's is on another broker.
+    project.environment |= {"PROTOCOL": "consumer", "GROUP": "pay"}
+    failure = project.failure(*words, "--", "python3", "acks_one.py")
+    events = project.run(project.executable, "trace", failure["recording"]).stdout
+    (coordinator,) = re.findall(r"(\S+) +member\.joined", events)
+    assert f"{coordinator} crashes" not in events
+    assert len(failure["differences"][0]["missing"]) == 2
 
 
 def test_a_rebalance_meets_a_full_buffer(project, orders):

@@ -22,3 +22,14 @@ def test_two_releases_are_told_apart(project, program, defective, fixed):
         subprocess.run([project.root / ".ci/install", "python", manifest, packages], check=True)
         report = project.report(*words, "--", packages / "bin/python", program)
         assert report["verdict"] == verdict, project.summary(report)
+
+
+def test_acknowledged_records_that_vanish_without_faults_are_not_blamed_on_one(project):
+    """tulios/kafkajs#1005: concurrent sends get the same sequence number."""
+    project.write("package.json", '{"dependencies": {"kafkajs": "1.16.0"}}')
+    assert project.run("npm", "install", "--ignore-scripts", "--no-audit").returncode == 0
+    words = [*project.orders(20), "--at-least-once", "topic:invoices"]
+    errors = project.refusal(*words, "--", "node", "concurrent_sends.cjs")
+    assert "without any fault, the program loses records that a broker has acknowledged" in errors
+    assert "20 in, 1 out" in errors
+    assert "sequence number" in errors

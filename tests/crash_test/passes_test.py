@@ -52,6 +52,7 @@ def test_unread_records_are_a_stall(project):
     failure = project.failure("two.yaml", *options, "--", "sh", "-c", script, "stage.py")
     assert failure["stalled"]
     assert "lost" not in str(failure["harm"])
+    assert failure["explanation"] == "After its restart, the program never fetched it."
 
 
 def test_only_acks_all_gets_not_enough_replicas(command):

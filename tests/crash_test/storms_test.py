@@ -38,6 +38,20 @@ def test_a_failed_storm_is_narrowed_to_its_fault_and_saved(project):
     assert project.failure("--only", failure["file"], *words)["name"] == failure["name"]
 
 
+def test_a_failed_storm_is_narrowed_to_the_two_faults_that_it_needs(project):
+    # What remains fits into one storm. A fault at the start would bring a restart of its own.
+    skipped = ["kill-after", "terminate", "lose-request", "lose-response", "retriable-error"]
+    skipped += ["failover", "pause", "rebalance", "broker-down"]
+    for step in ("JoinGroup", "SyncGroup", "OffsetFetch"):
+        skipped += [f"kill-before:{step}", f"fatal-error:{step}"]
+    words = [*project.orders(20), *OUT, *QUICK, *(f"--skip={one}" for one in skipped)]
+    words += ["--skip", "fatal-error:Fetch", "--", "python3", "two_errors.py"]
+    failure = project.failure(*words)
+    saved = json.loads((project.folder / failure["file"]).read_text())
+    faults = sorted(one["fault"] for one in [saved, *saved["then"]])
+    assert (failure["faults"], faults) == (2, ["fatal-error", "kill-before"])
+
+
 def test_a_saved_storm_has_all_of_its_faults(project):
     words = [*project.orders(8), *OUT, "--env", "CRASHES=2", "--", "python3", "second_crash.py"]
     first, second = ("kill-before", "Fetch", 2), ("kill-before", "Fetch", 3)

@@ -41,8 +41,13 @@ bool account_by_input(TrialResult& trial, const ReferenceResult& expected,
     const auto missing = count(difference.missing);
     const auto usual = count(expected.items);
     const auto copies = count(found);
+    std::vector<std::int64_t> lost = missing;
+    for (std::size_t i = 0; i < inputs.size(); ++i)
+        if (lost[i] > 0 && is_waiting(inputs[i], field, trial)) lost[i] = 0;
     const auto is_some = [](std::int64_t number) { return number > 0; };
-    const auto harms = difference.missing.empty() ? count(difference.duplicated) : missing;
+    const auto harms = difference.missing.empty()           ? count(difference.duplicated)
+                       : std::ranges::any_of(lost, is_some) ? lost
+                                                            : missing;
     const auto harmed =
         static_cast<std::size_t>(std::ranges::find_if(harms, is_some) - harms.begin());
     if (harmed == inputs.size()) return false;
@@ -51,9 +56,8 @@ bool account_by_input(TrialResult& trial, const ReferenceResult& expected,
     ProgramAccount& account = trial.account;
     account.partition = core::printable(fmt::format("{}/{}", input.topic, input.record.partition));
     for (std::size_t i = 0; i < inputs.size(); ++i) {
-        const bool is_waiting = trial.is_stall() && !inputs[i].is_committed;
         const bool is_repeated = copies[i] > usual[i];
-        ++(missing[i] > 0 ? (is_waiting ? account.waiting : account.lost)
+        ++(missing[i] > 0 ? (lost[i] > 0 ? account.lost : account.waiting)
            : is_repeated  ? account.repeated
                           : account.once);
         if (inputs[i].topic != input.topic || inputs[i].record.partition != input.record.partition)
@@ -133,7 +137,7 @@ ProgramAccount::Step step_of(const Happening& one, const std::string& name, cons
 }
 
 std::string headline_of(const TrialResult& trial, const Speech& say) {
-    if (!trial.record || trial.is_stall())
+    if (!trial.record || (trial.is_stall() && !trial.is_stall_with_loss()))
         return say.fill("The trial failed: {}.", "试验失败：{}。",
                         describe_harm(trial, say).front());
     const std::string name = shortened(trial.record->name);
@@ -143,6 +147,19 @@ std::string headline_of(const TrialResult& trial, const Speech& say) {
 }
 
 }  // namespace
+
+bool is_waiting(const InputRecord& input, const std::string& field, const TrialResult& trial) {
+    if (!trial.is_stall()) return false;
+    if (!input.is_committed || trial.is_unfinished()) return true;
+    if (!trial.has_stages) return false;
+    RecordHistory record{item_of(input.record, field), input};
+    follow(record, trial.outcome.history);
+    // Only a record that has not reached the next stage is known to be gone.
+    return record.last(Happening::Kind::send) == nullptr ||
+           std::ranges::any_of(record.steps, [](const Happening& one) {
+               return one.kind == Happening::Kind::send && one.has_arrived();
+           });
+}
 
 void account_for(TrialResult& trial, const ReferenceResult& expected, const Difference& difference,
                  const Items& found) {

@@ -8,6 +8,9 @@
 
 namespace brokerscope::sim::crash_test {
 
+/// For an input record without a result: could the program still finish it, if it went on?
+bool is_waiting(const InputRecord& input, const std::string& field, const TrialResult& trial);
+
 /// Sets `trial.record`, and the counts and records of `trial.account`. `found` are the items of the
 /// result that has this `difference`.
 void account_for(TrialResult& trial, const ReferenceResult& expected, const Difference& difference,

@@ -29,6 +29,14 @@ std::vector<std::string> describe_doubts(const SearchResult& result, const Speec
                                        lacking.size(), some_of(lacking)),
             fmt::format("{}", fmt::join(counts, " --count "))));
     }
+    for (const auto& [group, topic] : result.ignored_offsets)
+        doubts.push_back(say.fill(
+            "Without any fault, the program skipped records of {1}, although group {0} had "
+            "committed offsets before them. It would also skip what arrives while it is down. If "
+            "it does not seek there itself, try a newer version of the client library.",
+            "没有故障时，程序就跳过了 {1} 的消息，而组 {0} 已提交的偏移量在它们之前。它也会跳过停机"
+            "期间到达的消息。如果不是程序自己定位到那里的，请尝试更新的客户端库。",
+            core::printable(group), core::printable(topic)));
     if (result.loses_input_in_parts)
         doubts.push_back(say.fill(
             "Without any fault, the program loses input if that arrives in parts: {}.",

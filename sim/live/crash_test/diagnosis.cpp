@@ -10,32 +10,29 @@ namespace brokerscope::sim::crash_test {
 
 namespace {
 
+Diagnosis cause_not_found(const Speech& say) {
+    return {std::string(say("The cause was not found.", "没有找到原因。")),
+            std::string(say("Compare the steps above with the program's output.",
+                            "请把上面的步骤与程序的输出对照。"))};
+}
+
 Diagnosis diagnose_stall(const TrialResult& trial, const Speech& say) {
+    if (trial.outcome.ending == Ending::keeps_exiting)
+        return {std::string(say("The program exits after every restart, without any progress.",
+                                "程序每次重启后都会退出，没有任何进展。")),
+                std::string(say("Look for the error in its output.", "请在它的输出里查找错误。"))};
+    const bool is_silent = trial.outcome.ending != Ending::never_idle;
+    const std::optional<Diagnosis> seen = is_silent && trial.record && trial.record->is_lost
+                                              ? stall_in_history(*trial.record, trial, say)
+                                              : std::nullopt;
+    Diagnosis diagnosis = seen.value_or(cause_not_found(say));
+    if (trial.has_skipped_input) return diagnosis;
     const Fault& fault = trial.fault();
-    const bool is_librarys =
-        !trial.outcome.has_exited && trial.outcome.ending != Ending::never_idle &&
-        fault.step.proxy.empty() &&
-        (fault.kind == FaultKind::retriable_error || fault.kind == FaultKind::lose_request ||
-         fault.kind == FaultKind::lose_response || fault.kind == FaultKind::failover ||
-         fault.kind == FaultKind::broker_down);
-    if (is_librarys)
-        return {
-            std::string(say("A stall, probably in the client library: it should retry this request "
-                            "by itself, but the program went silent. Kafka still has the input.",
-                            "停滞，很可能出在客户端库里：它本应自己重试这个请求，但程序没有了动静。"
-                            "输入还在 Kafka 里。")),
-            say.fill("Try a newer version of the library, or restart the program when its lag "
-                     "stops falling. To accept this stall, add --skip {}:{}.",
-                     "请尝试更新的客户端库，或者在积压不再减少时重启程序。要接受这个停滞，请加上 "
-                     "--skip {}:{}。",
-                     name_of(fault.kind), core::printable(fault.step.name))};
-    return {
-        std::string(say("The program stalls: it does not recover from this fault.",
-                        "程序停滞了：它没能从这个故障中恢复。")),
-        std::string(say(
-            "Retry after errors, or exit so that a supervisor can restart it. If it only waits "
-            "longer before a retry, raise --patience.",
-            "出错后要重试，或者退出以便被重启。如果它只是重试前等得更久，请调大 --patience。"))};
+    diagnosis.fix += say.fill(
+        " If it only needs longer, raise --patience. To accept this stall, add --skip {}:{}.",
+        "如果它只是需要更多时间，请调大 --patience。要接受这个停滞，请加上 --skip {}:{}。",
+        name_of(fault.kind), core::printable(fault.step.name));
+    return diagnosis;
 }
 
 Diagnosis diagnose_detour(const TrialResult& trial, const Speech& say) {
@@ -72,7 +69,9 @@ Diagnosis diagnose_program(const TrialResult& trial, const Speech& say) {
                                 "没有找到原因。查询读不到任何结果。")),
                 std::string(say("Look at the files in the trial's work folder.",
                                 "查看该试验 work 目录里的文件。"))};
-    if (trial.outcome.ending != Ending::caught_up || (trial.is_stall() && !trial.has_surplus()))
+    // A restart would end the stall, but would not bring back a lost record.
+    if (!trial.is_stall_with_loss() &&
+        (trial.outcome.ending != Ending::caught_up || (trial.is_stall() && !trial.has_surplus())))
         return diagnose_stall(trial, say);
     const bool has_surplus = std::ranges::any_of(trial.differences, &Difference::has_surplus);
     const bool has_lost = std::ranges::any_of(trial.differences, [](const Difference& one) {
@@ -93,10 +92,7 @@ Diagnosis diagnose_program(const TrialResult& trial, const Speech& say) {
             std::string(say("The producer took records as written that no surviving replica had.",
                             "生产者认为消息已写入，但存活的副本里都没有这些消息。")),
             std::string(say("Set acks=all.", "设置 acks=all。"))};
-    if (seen) return *seen;
-    return {std::string(say("The cause was not found.", "没有找到原因。")),
-            std::string(say("Compare the steps above with the program's output.",
-                            "请把上面的步骤与程序的输出对照。"))};
+    return seen.value_or(cause_not_found(say));
 }
 
 bool is_wrapper(const std::vector<std::string>& command) {

@@ -73,6 +73,15 @@ std::string describe_calm_ending(const Outcome& outcome, const Spec& spec, const
     }
 }
 
+std::string describe_yield(const Outcome& run, const Items& items, const std::string& field,
+                           const Speech& say) {
+    std::string text =
+        say.fill("{} in, {} out", "输入 {} 条，输出 {} 条", run.inputs.size(), items.size());
+    if (field.empty()) return text;
+    const auto rest = without_result(items, run.inputs, field);
+    return rest.empty() ? text : text + ": " + describe(rest.front(), field, say);
+}
+
 }  // namespace
 
 Problem problem_of(const Outcome& outcome, std::string output, const Spec& spec) {
@@ -121,15 +130,27 @@ std::string describe_unsteady_loss(const ResultCheck& check, const Outcome& firs
         "without any fault, input records have no result in {}, and other ones in each run.",
         "没有故障时，有些输入消息在 {} 里就没有结果，而且每次运行都不同。",
         core::printable(check.what));
-    for (const Outcome* run : {&first, &second}) {
-        const Items& items = run->results.at(check.what);
-        text += say.fill("\n  {} in, {} out", "\n  输入 {} 条，输出 {} 条", run->inputs.size(),
-                         items.size());
-        if (const auto rest = without_result(items, run->inputs, field); !rest.empty())
-            text += ": " + describe(rest.front(), field, say);
-    }
+    for (const Outcome* run : {&first, &second})
+        text += "\n  " + describe_yield(*run, run->results.at(check.what), field, say);
     return text + std::string(say("\nIf the program was not finished, raise --settle.",
                                   "\n如果程序还没做完，请调大 --settle。"));
+}
+
+std::string describe_lost_acks(const Outcome& run, const Speech& say) {
+    std::string text(
+        say("without any fault, the program loses records that a broker has acknowledged.",
+            "没有故障时，程序就会丢失 Broker 已确认的消息。"));
+    for (const auto& [what, items] : run.results)
+        text += fmt::format("\n  {}: {}", core::printable(what),
+                            describe_yield(run, items, matching_field(items, run.inputs), say));
+    if (!run.is_idempotent) return text;
+    return text +
+           std::string(say("\nA broker drops a batch that has the sequence number of an earlier "
+                           "one. Try a newer "
+                           "version of the client library, or await each send before the next.",
+                           "\nBroker "
+                           "会丢弃序列号与之前批次相同的批次。请尝试更新的客户端库，或者等一次发送"
+                           "完成后再发下一次。"));
 }
 
 std::string describe_leftovers(const ResultCheck& check, const Spec& spec) {

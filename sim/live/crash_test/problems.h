@@ -17,6 +17,8 @@ std::string describe_disagreement(const Difference& difference, const Outcome& f
 std::string describe_unsteady_loss(const ResultCheck& check, const Outcome& first,
                                    const Outcome& second, const std::string& field,
                                    const Speech& say);
+/// Brokers have acknowledged results that are not in their logs.
+std::string describe_lost_acks(const Outcome& run, const Speech& say);
 std::string describe_leftovers(const ResultCheck& check, const Spec& spec);
 /// `check` is empty without faults; if it is null, there is no result at all.
 std::string describe_emptiness(const ResultCheck* check, const Outcome& outcome, const Spec& spec);

@@ -36,7 +36,48 @@ public:
         return std::nullopt;
     }
 
+    Found find_stall() const {
+        if (Found skip = never_fetched()) return skip;
+        // Only the process that runs now has stalled.
+        const Happening* restart = record_.last(Kind::end);
+        const bool is_sent = send_ != nullptr && (restart == nullptr || restart < send_);
+        if (is_sent && send_->fate != Fate::served)
+            return of(say_.fill("Sending it to {} failed, and the program has neither recovered "
+                                "from that nor exited.",
+                                "把它发往 {} 失败了，程序既没有恢复，也没有退出。", send_->text),
+                      say_("Retry after errors, or exit so that a supervisor can restart it.",
+                           "出错后要重试，或者退出以便被重启。"));
+        if (is_sent && commit_ == nullptr)
+            return of(say_.fill("The program sent it to {}, and then went silent without a commit.",
+                                "程序把它发往了 {}，之后就没有了动静，也没有提交。", send_->text),
+                      stall_fix());
+        // Without these, the history does not show what was fetched.
+        if (!record_.input || record_.steps.empty() || is_shared() || commit_ != nullptr)
+            return std::nullopt;
+        if (record_.next(Kind::fetch, restart) != nullptr)
+            return of(say_("The program asked for it, but went silent before it had finished it.",
+                           "程序请求了它，但还没处理完就没有了动静。"),
+                      stall_fix());
+        bool is_new = false;  // the latest process has fetched nothing
+        for (const Happening& one : run_.history)
+            is_new = one.kind == Kind::end || (is_new && one.kind != Kind::fetch);
+        return of(is_new ? say_("After its restart, the program never fetched it.",
+                                "重启之后，程序一直没有拉取它。")
+                         : say_("The consumer stopped fetching before it had got this record.",
+                                "消费者还没取到这条消息就停止了拉取。"),
+                  stall_fix());
+    }
+
 private:
+    std::string_view stall_fix() const {
+        return say_(
+            "If its output shows an error that has ended the consumer, exit after that error, so "
+            "that a supervisor can restart the program. Otherwise try a newer version of the "
+            "client library, or restart the program when its lag stops falling.",
+            "如果输出里有使消费者停止的错误，请在这个错误之后退出，以便被重启。否则请尝试更新的客户"
+            "端库，或者在积压不再减少时重启程序。");
+    }
+
     Diagnosis of(std::string_view why, std::string_view fix, Remedy remedy = Remedy::none) const {
         // That advice is only about automatic commits, which this program does not seem to use.
         if (remedy == Remedy::commit_later && trial_.framework == "librdkafka" &&
@@ -50,15 +91,16 @@ private:
     bool is_shared() const { return !run_.share_groups.empty(); }
 
     Found never_fetched() const {
-        const Happening* position = record_.next(Kind::position);
-        if (run_.has_jumped_ahead)
+        const Happening* position = record_.skipping_start();
+        // A group with offsets gets its input late, too, if it has been seen to ignore them.
+        if (run_.has_jumped_ahead && run_.baseline.commits.empty())
             return of(say_("After its restart, the consumer began at the end of the topic, because "
                            "it has no committed offsets.",
                            "消费者没有已提交的偏移量，所以重启后从主题末尾开始读。"),
                       say_("Use a consumer group with a fixed group.id, or store the offsets with "
                            "the results.",
                            "使用 group.id 固定的消费者组，或者把偏移量和结果存在一起。"));
-        if (position == nullptr || (commit_ != nullptr && commit_ < position)) return std::nullopt;
+        if (position == nullptr) return std::nullopt;
         return of(
             say_.fill("The consumer began at offset {}, although its group had not committed "
                       "that far.",
@@ -254,6 +296,11 @@ private:
 std::optional<Diagnosis> cause_in_history(const RecordHistory& record, const TrialResult& trial,
                                           const Speech& say) {
     return CauseFinder(record, trial, say).find();
+}
+
+std::optional<Diagnosis> stall_in_history(const RecordHistory& record, const TrialResult& trial,
+                                          const Speech& say) {
+    return CauseFinder(record, trial, say).find_stall();
 }
 
 }  // namespace brokerscope::sim::crash_test

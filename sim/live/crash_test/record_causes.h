@@ -1,6 +1,6 @@
 #pragma once
-// The cause of a loss or a duplicate, from the history of its record. The kind of the fault plays
-// no part, and no fix asks for what the program was seen to do already.
+// The cause of a loss, a duplicate or a stall, from the history of its record. The kind of the
+// fault plays no part, and no fix asks for what the program was seen to do already.
 
 #include "sim/live/crash_test/diagnosis.h"
 #include "sim/scenario/speech.h"
@@ -11,6 +11,9 @@ namespace brokerscope::sim::crash_test {
 
 /// Nothing if the history does not show it.
 std::optional<Diagnosis> cause_in_history(const RecordHistory& record, const TrialResult& trial,
+                                          const Speech& say);
+/// Likewise, why a program that has stalled has not finished a record that is still in Kafka.
+std::optional<Diagnosis> stall_in_history(const RecordHistory& record, const TrialResult& trial,
                                           const Speech& say);
 
 }  // namespace brokerscope::sim::crash_test

@@ -72,6 +72,12 @@ const Happening* RecordHistory::last(Happening::Kind kind) const {
     return nullptr;
 }
 
+const Happening* RecordHistory::skipping_start() const {
+    const Happening* position = next(Happening::Kind::position);
+    const Happening* commit = next(Happening::Kind::commit);
+    return position != nullptr && (commit == nullptr || position < commit) ? position : nullptr;
+}
+
 void follow(RecordHistory& record, const std::vector<Happening>& history) {
     // A send that is retried for a long time would fill the page.
     constexpr std::size_t steps_max = 200;

@@ -23,6 +23,8 @@ struct RecordHistory {
     /// The first after `from`, which is one of `steps` or null. Null if there is none.
     const Happening* next(Happening::Kind kind, const Happening* from = nullptr) const;
     const Happening* last(Happening::Kind kind) const;
+    /// The position of a consumer that began after it, although no commit had passed it; or null.
+    const Happening* skipping_start() const;
 };
 
 /// Fills in the steps of `record`.

@@ -33,6 +33,15 @@ Baseline merged(Baseline one, const Baseline& other) {
     return one;
 }
 
+bool commits(const Outcome& run, const std::string& group, const std::string& topic) {
+    const auto partitions = run.baseline.commits.find(group);
+    return partitions != run.baseline.commits.end() &&
+           std::ranges::any_of(run.inputs, [&](const InputRecord& one) {
+               return one.topic == topic &&
+                      partitions->second.contains({topic, one.record.partition});
+           });
+}
+
 /// A project has few entries at its top. A home folder or /tmp is not worth copying.
 bool is_small_folder(const std::string& folder) {
     std::uintmax_t cost = 0;
@@ -86,7 +95,9 @@ public:
         const std::set<Step> repeated(second.steps.begin(), second.steps.end());
         std::erase_if(first.steps,
                       [&](const Step& step) { return step.nth > 1 && !repeated.contains(step); });
-        return Reference{*std::move(results), std::move(first), plan_, runs_alone_};
+        std::erase_if(skips_,
+                      [&](const auto& one) { return !commits(first, one.first, one.second); });
+        return Reference{*std::move(results), std::move(first), plan_, runs_alone_, skips_};
     }
 
 private:
@@ -97,6 +108,9 @@ private:
             if (!go_on_()) return false;
             auto trial = pool_.next();
             if (!trial) continue;
+            for (const std::string& group : plan.rewound_groups)
+                for (const std::string& topic : trial->outcome.skipped_topics)
+                    skips_.emplace(group, topic);
             runs_.push_back({std::move(trial->outcome), last_output(trial->folder)});
             remove_folder(trial->folder);
         }
@@ -230,6 +244,10 @@ private:
         if (checks.empty())
             for (const auto& [what, items] : first.results) checks.push_back({what});
         if (checks.empty()) return std::unexpected(describe_emptiness(nullptr, first, spec_));
+        // Every trial would fail, and blame its fault.
+        for (const CalmRun& run : runs_)
+            if (run.outcome.has_lost_acked_results)
+                return std::unexpected(describe_lost_acks(run.outcome, say_));
         std::vector<ReferenceResult> results;
         const std::vector<std::size_t>& counts = options_.counts;
         if (counts.size() > 1 && counts.size() != checks.size())
@@ -266,6 +284,9 @@ private:
     std::vector<CalmRun> runs_;  ///< the two, and then the probe
     bool runs_alone_ = false;
     std::size_t rewinds_ = 0;
+    /// Each topic that some run has skipped, with each group that had offsets at its beginning.
+    /// Another consumer may have skipped it, unless the group turns out to commit it.
+    std::set<std::pair<std::string, std::string>> skips_;
     std::string output_in_empty_folder_;
 };
 

@@ -6,6 +6,9 @@
 
 #include <expected>
 #include <functional>
+#include <set>
+#include <string>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::sim::crash_test {
@@ -15,6 +18,8 @@ struct Reference {
     Outcome outcome;
     TrialPlan plan;           ///< for the trials, but for their fault
     bool runs_alone = false;  ///< two copies at a time do not work
+    /// See SearchResult.
+    std::set<std::pair<std::string, std::string>> ignored_offsets = {};
 };
 
 /// Returns an empty problem if `go_on` says no.

@@ -111,6 +111,13 @@ std::string summary_of(const SearchResult& result, const Spec& spec, const Speec
                                 "用 {2:.0f} 秒运行了 {1} 个试验中的 {0} 个，每次 {3} 个",
                                 result.trials.size(), result.planned, result.duration, result.jobs);
     text += counts.empty() ? "\n" : fmt::format(": {}\n", fmt::join(counts, ", "));
+    if (result.is_single_trial && result.count(TrialStatus::passed) > 0)
+        text += say.fill(
+            "It passed in {} runs. A failure that needs a certain timing can still pass, so also "
+            "test without --only.\n",
+            "它在 {} 次运行中通过了。依赖特定时序的失败仍可能通过，所以也请不带 --only "
+            "再测一次。\n",
+            result.trials.front().runs);
     if (result.storms > 0)
         text += say.fill(
             "{} of them shared {} runs, with the input in parts.\n",

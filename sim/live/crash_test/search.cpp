@@ -40,7 +40,7 @@ int jobs_for(const Reference& reference, const SearchOptions& options) {
 /// been slowness.
 int runs_max(const TrialResult& trial) {
     if (trial.has_surplus()) return 4;
-    return trial.is_stall() ? 2 : 3;
+    return trial.is_stall() && !trial.has_lasting_difference() ? 2 : 3;
 }
 
 /// The one that met the harmed record, or else the last.
@@ -65,6 +65,7 @@ public:
             for (const ReferenceResult& one : reference_.results)
                 std::ranges::copy(one.check.topics(), std::back_inserter(result_.untested_topics));
         result_.rewound_groups = plan.rewound_groups;
+        result_.ignored_offsets = reference_.ignored_offsets;
         result_.jobs = jobs_for(reference_, options);
         // Without offsets, a restarted group may skip what has arrived meanwhile, as only a new one
         // would.
@@ -232,7 +233,7 @@ private:
         for (const Fault& fault : for_storms_) required_.push_back({{fault}});
         if (calm.outcome.is_cut_short) return;
         result_.harm_in_parts = describe_harm(calm, Speech(spec_.language));
-        result_.loses_input_in_parts = !calm.is_stall() && !calm.lost_inputs.empty();
+        result_.loses_input_in_parts = !calm.lost_inputs.empty();
     }
 
     void take_failure(std::size_t index, TrialResult trial, const std::string& folder) {
@@ -268,7 +269,7 @@ private:
     void take_repetition(std::size_t index, bool is_injected) {
         TrialResult& earlier = suspects_.at(index).trial;
         if (++earlier.runs < runs_max(earlier)) return repeats_.push_back(index);
-        const bool was_only_late = !earlier.has_surplus() &&
+        const bool was_only_late = !earlier.has_lasting_difference() &&
                                    !earlier.outcome.has_lost_acked_results &&
                                    !earlier.outcome.has_committed_all;
         close(index, was_only_late && is_injected ? TrialStatus::passed : TrialStatus::unconfirmed);
@@ -413,7 +414,7 @@ SearchVerdict SearchResult::verdict() const {
                  trial.is_unfinished() || trial.outcome.has_lost_acked_results)) ||
                (trial.status == TrialStatus::not_reached && trial.fault().is_targeted);
     });
-    return has_doubt || loses_input_in_parts ||
+    return has_doubt || loses_input_in_parts || !ignored_offsets.empty() ||
                    std::ranges::any_of(reference, &ReferenceResult::is_short) ||
                    lacking_sigterm > 0 || !untested_topics.empty() || !silent_groups.empty() ||
                    count(TrialStatus::passed) == 0

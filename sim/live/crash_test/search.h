@@ -14,6 +14,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::sim::crash_test {
@@ -56,21 +57,28 @@ struct TrialResult {
     std::string_view framework = {};            ///< see frameworks.h
     std::optional<RecordHistory> record = {};   ///< of the first that was harmed
     ProgramAccount account = {};                ///< only its counts and records
+    /// The program writes to a topic that it also reads, so committed input may still wait there.
+    bool has_stages = false;
+    /// A consumer began after input that has no result, and that nobody had committed.
+    bool has_skipped_input = false;
 
     const Fault& fault() const { return faults.back(); }
     bool is_injected() const { return !outcome.fired.empty(); }
     bool needed_restart() const { return outcome.restarts.contains(fault().part); }
     bool has_surplus() const;
-    /// Has it stopped short of the end of its input? Then what is missing is still in Kafka.
+    /// Has it stopped short of the end of its input? Then what is missing is still in Kafka,
+    /// except for the `lost_inputs`.
     bool is_stall() const {
         return outcome.has_backlog ||
                (outcome.ending == Ending::stalled && !outcome.has_committed_all);
     }
+    bool is_stall_with_loss() const { return is_stall() && account.lost > 0; }
     /// The program still has retries to make, so nothing is known to be lost.
     bool is_unfinished() const { return !outcome.unfinished_topics.empty() && !has_surplus(); }
     /// Whether its results differ in a way that waiting cannot explain.
     bool has_lasting_difference() const {
-        return has_surplus() || (outcome.has_committed_all && !differences.empty());
+        return has_surplus() || has_skipped_input || is_stall_with_loss() ||
+               (outcome.has_committed_all && !differences.empty());
     }
 };
 
@@ -101,6 +109,8 @@ struct SearchResult {
     std::size_t planned = 0;
     std::set<FaultKind> planned_kinds;
     std::set<std::string> rewound_groups;
+    /// Groups, each with a topic that it has skipped without faults, in spite of its offsets.
+    std::set<std::pair<std::string, std::string>> ignored_offsets;
     std::vector<TrialResult> trials;  ///< in the order of their starts
     std::size_t storms = 0;           ///< the runs in which several of them have passed
     /// How the run without faults differs if its input comes in parts. Then there are no storms.

@@ -43,6 +43,8 @@ private:
         Seconds heard_at = 0;
         GuestLink link;
         core::Bytes heartbeat = {};  ///< of the classic protocol, for its latest generation
+        /// Of a member whose heartbeats cannot be sent for it: time may run ahead until then.
+        core::Instant safe_until = core::Instant::never();
     };
     /// What is known of one process, from its start to its end.
     struct Life {
@@ -198,8 +200,10 @@ private:
     std::string backlog();
     void complete_baseline();
     std::set<std::string> unfinished_topics();
-    /// Runs ahead of real time, without expiring a member whose process is running.
-    void skip(core::Duration time);
+    std::vector<const Member*> live_members() const;
+    /// Runs ahead of real time, without expiring a member whose process is running. It stops early
+    /// if there is a `goes_on` that says no.
+    void skip(core::Duration time, const std::function<bool()>& goes_on = {});
     void skip_rebalance_delay();
     void skip_leftovers();
     bool restart_after_fatal_error();

@@ -26,11 +26,20 @@ void add_difference(TrialResult& trial, const ReferenceResult& expected, const S
     if (!field.empty() && trial.lost_inputs.empty()) {
         const std::vector<InputRecord> rest = without_result(found->second, outcome.inputs, field);
         for (const auto place : inputs_of(one.missing, rest, field))
-            if (place && trial.lost_inputs.size() < inputs_shown)
+            if (place && trial.lost_inputs.size() < inputs_shown &&
+                !is_waiting(rest[*place], field, trial))
                 trial.lost_inputs.push_back(describe(rest[*place], field, Speech(spec.language)));
     }
     if (trial.differences.empty()) account_for(trial, expected, one, found->second);
     trial.differences.push_back(std::move(one));
+}
+
+bool has_skipped_input(const TrialResult& trial, const Reference& reference) {
+    if (!trial.record || !trial.record->is_lost) return false;
+    if (!trial.record->input)
+        return !std::ranges::includes(reference.outcome.skipped_topics,
+                                      trial.outcome.skipped_topics);
+    return trial.record->skipping_start() != nullptr;
 }
 
 }  // namespace
@@ -42,7 +51,11 @@ TrialResult judge_trial(FinishedTrial& finished, const Storm& faults, const Refe
                       .duration = finished.outcome.duration,
                       .outcome = std::move(finished.outcome)};
     Outcome& outcome = trial.outcome;
+    trial.has_stages = std::ranges::any_of(reference.plan.baseline.inputs, [&](const auto& one) {
+        return reference.outcome.written_topics.contains(one.topic);
+    });
     for (const ReferenceResult& expected : reference.results) add_difference(trial, expected, spec);
+    trial.has_skipped_input = has_skipped_input(trial, reference);
     outcome.results.clear();
     outcome.inputs.clear();
     // A program that has repeated its work by chance has still been told a falsehood.

@@ -23,7 +23,7 @@ constexpr Seconds constant_writing = 12;
 
 /// Other consumers of the same process get this long to join, too.
 constexpr Seconds join_wait = 0.2;
-/// After this long, a rebalance is completed even if that expires running members.
+/// After this long, a rebalance is completed without the members that have not rejoined.
 constexpr Seconds join_wait_max = 6;
 /// Longer than the default of heartbeat.interval.ms.
 constexpr Seconds heartbeat_wait = 4;
@@ -255,23 +255,41 @@ std::set<std::string> Trial::unfinished_topics() {
     return topics;
 }
 
-/// No client is heard meanwhile, so the heartbeats that it would have sent are sent for it. Its
-/// coordinator may move, so they go to every broker.
-void Trial::skip(core::Duration time) {
-    constexpr core::Duration interval = core::seconds(2);
-    constexpr Seconds silence_max = 15;
-    std::vector<core::Bytes> heartbeats;
+std::vector<const Trial::Member*> Trial::live_members() const {
+    // Longer than the default of group.consumer.max.heartbeat.interval.ms.
+    constexpr Seconds silence_max = 16;
+    std::vector<const Member*> members;
     for (const Instance& instance : instances_)
         for (const auto& [key, member] : instance.life.members)
-            if (!instance.life.is_paused && !member.heartbeat.empty() &&
-                member.heard_at > clock_now() - silence_max)
-                heartbeats.push_back(member.heartbeat);
-    for (; time.ns > 0; time = time - interval) {
+            if (!instance.life.is_paused && member.heard_at > clock_now() - silence_max)
+                members.push_back(&member);
+    return members;
+}
+
+/// No client is heard meanwhile, so the heartbeats that a classic member would have sent are sent
+/// for it. Its coordinator may move, so they go to every broker. For any other member, time runs at
+/// its real speed whenever the session needs a heartbeat.
+void Trial::skip(core::Duration time, const std::function<bool()>& goes_on) {
+    constexpr core::Duration interval = core::seconds(2), step = core::milliseconds(500);
+    const Run& run = server_.run();
+    const core::Instant until = run.now() + time;
+    const auto is_needed = [&] {
+        return run.now() < until && !run.has_ended() && !is_cancelled_() && (!goes_on || goes_on());
+    };
+    while (is_needed()) {
         std::vector<GuestLink> links;
-        for (const core::Bytes& heartbeat : heartbeats)
+        for (const Member* member : live_members())
             for (std::size_t broker = 0; broker < server_.endpoints().size(); ++broker)
-                links.push_back(server_.switchboard().send_own(broker, heartbeat));
-        server_.skip(std::min(time, interval));
+                if (!member->heartbeat.empty())
+                    links.push_back(server_.switchboard().send_own(broker, member->heartbeat));
+        for (const core::Instant next = run.now() + interval; run.now() < next && is_needed();) {
+            core::Instant stop = std::min({until, next, run.now() + step});
+            for (const Member* member : live_members()) stop = std::min(stop, member->safe_until);
+            if (stop > run.now())
+                server_.skip(stop - run.now());
+            else
+                pump(std::chrono::milliseconds(10));
+        }
         for (const GuestLink link : links) server_.switchboard().close_own(link);
     }
 }
@@ -307,9 +325,7 @@ void Trial::skip_rebalance_delay() {
                });
     };
     if (shortest < join_wait_max && std::ranges::any_of(instances_, is_running)) return;
-    const core::Instant limit = server_.run().now() + rebalance_max;
-    while (std::ranges::all_of(waiting, waits) && server_.run().now() < limit)
-        server_.skip(core::milliseconds(500));
+    skip(rebalance_max, [&] { return held_.empty() && std::ranges::all_of(waiting, waits); });
     for (const GuestLink link : waiting)
         if (waits(link)) links_[link].joining_since = clock_now();
 }
@@ -348,8 +364,10 @@ void Trial::skip_leftovers() {
     for (const std::string& id : groups_.open_transactions())
         has_leftovers |=
             !is_owned([&](const Life& life) { return life.transactions.contains(id); });
-    if (!has_leftovers || std::exchange(has_skipped_leftovers_, true)) return;
-    skip(timeouts_max);
+    if (!has_leftovers || has_skipped_leftovers_) return;
+    // The program may come to the step of the fault while a heartbeat is awaited.
+    skip(timeouts_max, [this] { return !target_; });
+    has_skipped_leftovers_ = !target_;
     clock_.restart();
 }
 

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 
 namespace brokerscope::sim::crash_test {
 
@@ -60,6 +61,29 @@ core::Bytes heartbeat_like(ApiKey api, const core::SharedBytes& frame) {
     if (api == ApiKey::heartbeat) return like(core::decode_request<core::HeartbeatRequest>(frame));
     if (api == ApiKey::sync_group) return like(core::decode_request<core::SyncGroupRequest>(frame));
     return {};
+}
+
+/// How far time may run ahead after a heartbeat of KIP-848 or of a share group, so that the next
+/// one still comes well within the session. `kind` is `consumer` or `share`.
+core::Duration session_slack(const scenario::Cluster& cluster, const std::string& group,
+                             std::string_view kind) {
+    const auto own = cluster.groups.find(group);
+    std::int64_t slack_ms = INT32_MAX;
+    for (const scenario::Broker& broker : cluster.brokers) {
+        const auto setting = [&](std::string_view suffix, std::int64_t ms) {
+            const auto read = [&](const scenario::Settings& settings, const std::string& name) {
+                if (const auto set = settings.find(name); set != settings.end())
+                    std::from_chars(set->second.data(), set->second.data() + set->second.size(),
+                                    ms);
+            };
+            read(broker.config, fmt::format("group.{}.{}", kind, suffix));
+            if (own != cluster.groups.end()) read(own->second, fmt::format("{}.{}", kind, suffix));
+            return ms;
+        };
+        slack_ms = std::min(slack_ms, setting("session.timeout.ms", 45'000) -
+                                          setting("heartbeat.interval.ms", 5'000));
+    }
+    return core::milliseconds(slack_ms * 3 / 4);
 }
 
 }  // namespace
@@ -192,9 +216,15 @@ void Trial::note_membership(Instance& instance, const ClientRequest& request,
     if (request.joins || request.leaves)
         for (auto& [key, member] : life.members)
             if (member.link == input.link) member.heard_at = 0;
-    if (!request.member.empty() && !request.leaves && (is_heartbeat || may_wait))
-        life.members[{request.group, request.member}] = {clock_now(), input.link,
-                                                         heartbeat_like(request.api, input.frame)};
+    if (!request.member.empty() && !request.leaves && (is_heartbeat || may_wait)) {
+        Member& member = life.members[{request.group, request.member}];
+        member = {clock_now(), input.link, heartbeat_like(request.api, input.frame)};
+        const bool is_shared = request.api == ApiKey::share_group_heartbeat;
+        if (is_shared || request.api == ApiKey::consumer_group_heartbeat)
+            member.safe_until =
+                server_.run().now() + session_slack(spec_.scenario.cluster, request.group,
+                                                    is_shared ? "share" : "consumer");
+    }
     links_[input.link].is_held |= is_heartbeat && holds_heartbeats_;
     links_[input.link].joining_since = may_wait ? std::optional(clock_now()) : std::nullopt;
     if (is_heartbeat) ++heartbeats_[request.group];

@@ -125,10 +125,16 @@ void Trial::read_inputs() {
                 (part == 0 && outcome_.written_topics.contains(topic.name) &&
                  offset >= initial_ends_[partition]))
                 continue;
-            const bool is_committed = std::ranges::any_of(outcome_.groups, [&](const auto& group) {
+            const auto has_passed = [&](const std::string& group) {
                 const auto& offsets = groups_.group(group).offsets;
                 return offsets.contains(partition) && offsets.at(partition) > offset;
-            });
+            };
+            // One group may be done while another has stalled.
+            const bool is_committed =
+                std::ranges::any_of(outcome_.groups, has_passed) &&
+                std::ranges::all_of(plan_.baseline.commits, [&](const auto& group) {
+                    return !group.second.contains(partition) || has_passed(group.first);
+                });
             outcome_.inputs.push_back({topic.name, offset.value, std::move(record),
                                        offset < fetched_to_[partition], is_committed, part});
         }
@@ -142,9 +148,9 @@ void Trial::save_run() {
         if (row.name == "lost-acked") {
             outcome_.lost_acked = std::max(outcome_.lost_acked, row.found);
             for (const CheckRow::Seen& seen : row.witnesses)
-                for (const ResultCheck& check : spec_.checks)
+                for (const auto& [what, items] : outcome_.results)
                     outcome_.has_lost_acked_results |=
-                        std::ranges::count(check.topics(),
+                        std::ranges::count(ResultCheck{what}.topics(),
                                            seen.partition.substr(0, seen.partition.rfind('/'))) > 0;
         }
         if (row.name == "dup-log")

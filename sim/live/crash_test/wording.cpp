@@ -118,6 +118,10 @@ std::string describe_counts(std::size_t inputs, std::span<const ReferenceResult>
 
 std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& say) {
     std::vector<std::string> lines;
+    if (trial.is_stall_with_loss())
+        lines.push_back(say.fill("{} of {} input records lost, and the program has also stalled",
+                                 "{1} 条输入消息中丢失了 {0} 条，而且程序停滞了",
+                                 trial.account.lost, trial.account.total()));
     if (trial.outcome.ending == Ending::query_failed)
         lines.push_back(say.fill("the query fails: {}", "查询失败：{}", trial.outcome.detail));
     else if (trial.outcome.ending != Ending::caught_up)
@@ -146,10 +150,9 @@ std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& s
                                      name, some_of(one.unexpected)));
     }
     if (trial.outcome.has_lost_acked_results)
-        lines.push_back(say.fill("{} acknowledged records were lost with their broker",
-                                 "{} 条已确认的消息随 Broker 一起丢失", trial.outcome.lost_acked));
-    if (!trial.is_stall())
-        lines.insert(lines.end(), trial.lost_inputs.begin(), trial.lost_inputs.end());
+        lines.push_back(say.fill("{} acknowledged records are not in the log",
+                                 "{} 条已确认的消息不在日志里", trial.outcome.lost_acked));
+    lines.insert(lines.end(), trial.lost_inputs.begin(), trial.lost_inputs.end());
     for (const auto& [topic, count] : trial.detours)
         lines.push_back(say.fill("{} went to {}, which gets no records without faults",
                                  "{} 条消息写入了 {}，没有故障时它不会收到消息", count,
