@@ -60,7 +60,7 @@ def test_a_stall_is_explained_by_its_record_and_does_not_hide_a_loss(project, or
     loss = project.failure("--env", "COMMITS=1", *words)
     assert loss["harm"][0] == "1 of 5 input records lost, and the program has also stalled"
     assert "(orders/0, offset 1) was fetched and committed" in loss["harm"][-1]
-    assert "as if it had succeeded" in loss["explanation"]
+    assert "committed past it anyway, and then stopped working" in loss["explanation"]
     explanation = project.run(project.executable, "explain", loss["recording"]).stdout
     assert "was never stored" in explanation
     assert "1 stored once, 0 repeated, 1 lost, 3 still in Kafka" in explanation

@@ -29,3 +29,13 @@ def test_a_slow_start(project):
     program = ["--run", "sleep 25; exec python3 stage.py orders invoices"]
     report = project.report("two.yaml", *project.trial("kill-after", "OffsetCommit"), *program)
     assert report["verdict"] == "passed"
+
+
+def test_retries_that_are_never_due_end_the_search_after_the_targeted_trials(project, orders):
+    words = [*orders, *OUT, "--topic", "retry", "--patience", "1s", "--outage", "1s"]
+    words += ["--with", "python3 api.py {port:a} {folder}/out.txt", "--env", "API={proxy:api}"]
+    words += ["--proxy", "api=127.0.0.1:{port:a}", "--env", "FIXED=1", "--env", "DELAY=600"]
+    report = project.report(*words, "--jobs", "1", "--", "python3", "calls_api.py")
+    assert report["verdict"] == "inconclusive"
+    assert "records to process in retry" in report["doubts"][0]
+    assert all(one["targeted"] for one in report["trials"])

@@ -81,12 +81,18 @@ private:
     Diagnosis of(std::string_view why, std::string_view fix, Remedy remedy = Remedy::none) const {
         // That advice is only about automatic commits, which this program does not seem to use.
         if (remedy == Remedy::commit_later && trial_.framework == "librdkafka" &&
-            !run_.baseline.commits_on_timer())
+            !run_.baseline.commits_on_timer() && !is_commit_late())
             remedy = Remedy::none;
         return {std::string(why), std::string(fix) + advice_for(trial_.framework, remedy, say_)};
     }
     static bool is_produce(const Happening* send) {
         return send != nullptr && !send->partition.topic.empty();
+    }
+    /// Manual commits hide automatic ones, unless a record is held for as long as the default of
+    /// auto.commit.interval.ms.
+    bool is_commit_late() const {
+        return fetch_ != nullptr && commit_ != nullptr &&
+               commit_->time_ns - fetch_->time_ns >= core::seconds(5).ns;
     }
     bool is_shared() const { return !run_.share_groups.empty(); }
 
@@ -160,6 +166,15 @@ private:
                       say_("Commit only up to the first record that waits for a retry.",
                            "只提交到第一条等待重试的消息之前。"),
                       is_produce(send_) ? Remedy::check_sends : Remedy::none);
+        if (commit_ != nullptr && trial_.is_stall())
+            return of(
+                say_.fill("Sending it to {} failed. The program committed past it anyway, and then "
+                          "stopped working.",
+                          "把它发往 {} 失败了。程序仍然提交并越过了它，然后停止了工作。",
+                          send_->text),
+                say_("After a failed send, send again or exit without a commit. A consumer with "
+                     "automatic commits also commits when it is closed.",
+                     "发送失败后要重发，或者不提交就退出。使用自动提交的消费者在关闭时也会提交。"));
         if (!is_produce(send_))
             return of(say_.fill("Its request to {} failed, and the program went on without it.",
                                 "它发往 {} 的请求失败了，程序丢下它继续运行。", send_->text),
@@ -208,6 +223,14 @@ private:
             return of(why, say_("Commit only the lowest offset that is not finished, for each "
                                 "partition.",
                                 "对每个分区，只提交最小的未完成偏移量。"));
+        if (is_commit_late())
+            return of(
+                why,
+                say_(
+                    "Commit only after the records are processed. This commit came so late that it "
+                    "may be an automatic one, in addition to the program's own.",
+                    "消息处理完之后再提交。这次提交来得很晚，可能是程序自己的提交之外的自动提交。"),
+                Remedy::commit_later);
         return of(why,
                   say_("Commit only after the records are processed and their output is "
                        "acknowledged.",

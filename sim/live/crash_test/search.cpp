@@ -43,6 +43,11 @@ int runs_max(const TrialResult& trial) {
     return trial.is_stall() && !trial.has_lasting_difference() ? 2 : 3;
 }
 
+/// Its retries were still due when its repetition ended.
+bool is_given_up(const TrialResult& trial) {
+    return trial.status == TrialStatus::unconfirmed && trial.is_unfinished();
+}
+
 /// The one that met the harmed record, or else the last.
 Fault likeliest_fault(const TrialResult& storm) {
     const int part = storm.record && storm.record->input ? storm.record->input->part : 0;
@@ -194,6 +199,13 @@ private:
                                         ? !suspects_.at(repeats_.front()).trial.has_surplus()
                                         : !options_.only);
         if (!options_.keeps_going && (first_failure_ || !suspects_.empty())) return;
+        // No pass is possible anymore, and each further trial with a retry would wait in vain, too.
+        if (!options_.keeps_going && std::ranges::any_of(result_.trials, is_given_up)) {
+            optional_.clear();
+            std::erase_if(required_, [](const DealtStorm& one) {
+                return one.faults.size() != 1 || !one.faults.front().is_targeted;
+            });
+        }
         // The budget does not limit the required trials, or a busy machine would miss a failure.
         const bool has_time = result_.duration + reference_.outcome.duration < options_.budget;
         while (has_room() && (!required_.empty() || (has_time && !optional_.empty()))) {
