@@ -63,7 +63,15 @@ final class SpringBilling {
                                 billAll(orders);
                                 return null;
                             });
-            default -> billAll(orders);
+            default -> {
+                try {
+                    billAll(orders);
+                } catch (RuntimeException error) {
+                    // A fatal error breaks the producer for good, and Spring's default error
+                    // handler would skip the records after ten attempts.
+                    Billing.fail(error);
+                }
+            }
         }
     }
 
