@@ -38,7 +38,7 @@ def test_fewer_results_than_input_pass_only_with_their_count(project, orders):
         ("3", "Failed once, but not again"),
     ],
 )
-def test_a_consumer_that_sometimes_ignores_its_offsets_does_not_pass(project, orders, starts, doubt):
+def test_a_consumer_that_sometimes_ignores_its_offsets_cannot_pass(project, orders, starts, doubt):
     project.environment |= {"STARTS": str(project.folder / "starts"), "BAD_STARTS": starts}
     words = [*orders, *OUT, *project.trial("lose-response", "OffsetCommit"), "--jobs", "1"]
     report = project.report(*words, "--", "python3", "ignores_offsets.py")

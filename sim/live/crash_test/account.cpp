@@ -41,9 +41,10 @@ bool account_by_input(TrialResult& trial, const ReferenceResult& expected,
     const auto missing = count(difference.missing);
     const auto usual = count(expected.items);
     const auto copies = count(found);
-    std::vector<std::int64_t> lost = missing;
-    for (std::size_t i = 0; i < inputs.size(); ++i)
-        if (lost[i] > 0 && is_waiting(inputs[i], field, trial)) lost[i] = 0;
+    std::vector<std::int64_t> lost(inputs.size());
+    for (const std::size_t place :
+         lost_among(inputs_of(difference.missing, inputs, field), inputs, field, trial))
+        ++lost[place];
     const auto is_some = [](std::int64_t number) { return number > 0; };
     const auto harms = difference.missing.empty()           ? count(difference.duplicated)
                        : std::ranges::any_of(lost, is_some) ? lost
@@ -148,17 +149,29 @@ std::string headline_of(const TrialResult& trial, const Speech& say) {
 
 }  // namespace
 
-bool is_waiting(const InputRecord& input, const std::string& field, const TrialResult& trial) {
-    if (!trial.is_stall()) return false;
-    if (!input.is_committed || trial.is_unfinished()) return true;
-    if (!trial.has_stages) return false;
-    RecordHistory record{item_of(input.record, field), input};
-    follow(record, trial.outcome.history);
-    // Only a record that has not reached the next stage is known to be gone.
-    return record.last(Happening::Kind::send) == nullptr ||
-           std::ranges::any_of(record.steps, [](const Happening& one) {
-               return one.kind == Happening::Kind::send && one.has_arrived();
-           });
+std::vector<std::size_t> lost_among(const std::vector<std::optional<std::size_t>>& missing,
+                                    std::span<const InputRecord> inputs, const std::string& field,
+                                    const TrialResult& trial) {
+    // Following a record takes a pass over the whole history.
+    constexpr int followed_max = 100;
+    int followed = 0;
+    const auto is_lost = [&](const InputRecord& input) {
+        if (!trial.is_stall()) return true;
+        if (!input.is_committed || trial.is_unfinished()) return false;
+        if (!trial.has_stages) return true;
+        if (++followed > followed_max) return false;
+        RecordHistory record{item_of(input.record, field), input};
+        follow(record, trial.outcome.history);
+        // Only a record that has not reached the next stage is known to be gone.
+        return record.last(Happening::Kind::send) != nullptr &&
+               std::ranges::none_of(record.steps, [](const Happening& one) {
+                   return one.kind == Happening::Kind::send && one.has_arrived();
+               });
+    };
+    std::vector<std::size_t> lost;
+    for (const auto place : missing)
+        if (place && is_lost(inputs[*place])) lost.push_back(*place);
+    return lost;
 }
 
 void account_for(TrialResult& trial, const ReferenceResult& expected, const Difference& difference,

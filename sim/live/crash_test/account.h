@@ -4,12 +4,18 @@
 #include "sim/live/crash_test/search.h"
 
 #include <expected>
+#include <optional>
+#include <span>
 #include <string>
+#include <vector>
 
 namespace brokerscope::sim::crash_test {
 
-/// For an input record without a result: could the program still finish it, if it went on?
-bool is_waiting(const InputRecord& input, const std::string& field, const TrialResult& trial);
+/// `missing` are places in `inputs`, of records without a result. Returns those that the program
+/// would not finish even if it went on.
+std::vector<std::size_t> lost_among(const std::vector<std::optional<std::size_t>>& missing,
+                                    std::span<const InputRecord> inputs, const std::string& field,
+                                    const TrialResult& trial);
 
 /// Sets `trial.record`, and the counts and records of `trial.account`. `found` are the items of the
 /// result that has this `difference`.

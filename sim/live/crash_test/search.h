@@ -57,7 +57,8 @@ struct TrialResult {
     std::string_view framework = {};            ///< see frameworks.h
     std::optional<RecordHistory> record = {};   ///< of the first that was harmed
     ProgramAccount account = {};                ///< only its counts and records
-    /// The program writes to a topic that it also reads, so committed input may still wait there.
+    /// The program writes to a dependency, or to a topic that it also reads, so committed input may
+    /// still wait there, as in an outbox.
     bool has_stages = false;
     /// A consumer began after input that has no result, and that nobody had committed.
     bool has_skipped_input = false;

@@ -6,13 +6,14 @@
 #include "sim/live/crash_test/wording.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim::crash_test {
 
 namespace {
 
 void add_difference(TrialResult& trial, const ReferenceResult& expected, const Spec& spec) {
-    constexpr std::size_t inputs_shown = 3;
+    constexpr std::ptrdiff_t inputs_shown = 3;
     const Outcome& outcome = trial.outcome;
     const auto found = outcome.results.find(expected.check.what);
     if (found == outcome.results.end()) return;
@@ -25,10 +26,9 @@ void add_difference(TrialResult& trial, const ReferenceResult& expected, const S
     if (one.is_empty()) return;
     if (!field.empty() && trial.lost_inputs.empty()) {
         const std::vector<InputRecord> rest = without_result(found->second, outcome.inputs, field);
-        for (const auto place : inputs_of(one.missing, rest, field))
-            if (place && trial.lost_inputs.size() < inputs_shown &&
-                !is_waiting(rest[*place], field, trial))
-                trial.lost_inputs.push_back(describe(rest[*place], field, Speech(spec.language)));
+        const auto places = lost_among(inputs_of(one.missing, rest, field), rest, field, trial);
+        for (const std::size_t place : std::views::take(places, inputs_shown))
+            trial.lost_inputs.push_back(describe(rest[place], field, Speech(spec.language)));
     }
     if (trial.differences.empty()) account_for(trial, expected, one, found->second);
     trial.differences.push_back(std::move(one));
@@ -51,9 +51,10 @@ TrialResult judge_trial(FinishedTrial& finished, const Storm& faults, const Refe
                       .duration = finished.outcome.duration,
                       .outcome = std::move(finished.outcome)};
     Outcome& outcome = trial.outcome;
-    trial.has_stages = std::ranges::any_of(reference.plan.baseline.inputs, [&](const auto& one) {
-        return reference.outcome.written_topics.contains(one.topic);
-    });
+    trial.has_stages = !spec.proxies.empty() ||
+                       std::ranges::any_of(reference.plan.baseline.inputs, [&](const auto& one) {
+                           return reference.outcome.written_topics.contains(one.topic);
+                       });
     for (const ReferenceResult& expected : reference.results) add_difference(trial, expected, spec);
     trial.has_skipped_input = has_skipped_input(trial, reference);
     outcome.results.clear();
