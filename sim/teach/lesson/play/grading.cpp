@@ -32,7 +32,7 @@ const StepRecord* task_record(const Mark& mark, const Lesson& lab) {
 
 /// One student's record of one question.
 struct Choice {
-    Mark* mark;
+    std::size_t mark;
     std::size_t step;
     StepRecord* record;
 };
@@ -57,14 +57,14 @@ std::string results_of(const Lesson& lesson, const std::vector<Choice>& choices)
 
 bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnProgress& go_on) {
     std::map<std::string, std::vector<Choice>> by_lesson;
-    for (Mark& mark : marks)
-        for (auto& [id, done] : mark.answers.lessons)
+    for (std::size_t mark = 0; mark < marks.size(); ++mark)
+        for (auto& [id, done] : marks[mark].answers.lessons)
             for (std::size_t step = 0; step < done.steps.size() && !id.contains('@'); ++step)
                 if (StepRecord& record = done.steps[step];
                     record.right || !answer_text(record).empty())
-                    by_lesson[id].push_back({&mark, step, &record});
+                    by_lesson[id].push_back({mark, step, &record});
     const std::vector work(by_lesson.begin(), by_lesson.end());
-    std::map<Mark*, std::size_t> unconfirmed;
+    std::vector<std::size_t> unconfirmed(marks.size());
     const auto use = [&](const std::vector<Choice>& choices, const std::string& results) {
         for (std::size_t i = 0; i < choices.size(); ++i) {
             const auto& [mark, step, record] = choices[i];
@@ -90,12 +90,11 @@ bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnPro
             }
             return go_on(static_cast<double>(finished) / static_cast<double>(work.size()));
         });
-    for (Mark& mark : marks) {
-        mark.count();
-        if (unconfirmed.contains(&mark))
-            mark.add_problem(
-                fmt::format("answers that the file calls right, but your lessons do not: {}",
-                            unconfirmed[&mark]));
+    for (std::size_t i = 0; i < marks.size(); ++i) {
+        marks[i].count();
+        if (unconfirmed[i] > 0)
+            marks[i].add_problem(fmt::format(
+                "answers that the file calls right, but your lessons do not: {}", unconfirmed[i]));
     }
     return finished == work.size();
 }

@@ -65,7 +65,8 @@ services:
 )");
     ASSERT_EQ(file.brokers.size(), 3U);
     EXPECT_EQ(listed(file.brokers[2].settings),
-              "num.partitions=4 offsets.topic.replication.factor=1");
+              "num.partitions=4 offsets.topic.replication.factor=1 "
+              "transaction.state.log.replication.factor=1 transaction.state.log.min.isr=1");
     ASSERT_EQ(file.placeholders.size(), 1U);
     EXPECT_EQ(file.placeholders[0].setting, "default.replication.factor");
     EXPECT_EQ(spell_setting(file, ConfigRole::broker, "min.insync.replicas", "2").text,

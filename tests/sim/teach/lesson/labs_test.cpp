@@ -223,7 +223,7 @@ TEST(Quizzes, an_answer_counts_at_first_sight) {
             player.arrived();
         });
     const std::vector marks{mark_of(peeks, "a"), mark_of(errs, "b"), mark_of(errs, "c")};
-    EXPECT_THAT(marks_csv(marks), HasSubstr("\na,0,0,0,0,0,1,0,,\nb,0,1,0,0,0,0,0,,\n"));
+    EXPECT_THAT(marks_csv(marks), HasSubstr("\na,0,0,0,0,0,1,0,,,0\nb,0,1,0,0,0,0,0,,,0\n"));
     EXPECT_THAT(questions_csv(by_question(marks, built_in_course(), "en")),
                 HasSubstr("shop do?,2,0,1,Ask the broker whether it has order 3,2,,,,\n"));
 }
