@@ -170,6 +170,15 @@ def test_init_changes_no_verdict_and_replaces_nothing(audit):
     assert audit.rows("." + GATE) == before
     assert "never replaces" in audit(". --init", code=2)
     assert Path("brokerscope.audit.yaml").read_text() == text
+    audit.write(
+        {
+            "brokerscope.audit.yaml": text.replace(
+                "# settings: {acks: VALUE}", "settings: {acks: all}"
+            )
+        }
+    )
+    rows = audit.rows("." + GATE)
+    assert (rows["payments"]["verdict"], rows["mailer"]["verdict"]) == ("pass", "pass")
 
 
 @pytest.mark.parametrize(
@@ -188,6 +197,7 @@ def test_init_changes_no_verdict_and_replaces_nothing(audit):
         ("applications: {shop: {settings: {acks: VALUE}}}", "the value that is in use"),
         ("applications: {shop: {accept: {acks: }}}", "why you accept it"),
         ("applications: {", "invalid YAML"),
+        ("acks=all", "not YAML"),
     ],
 )
 def test_a_mistake_in_the_audit_file_has_its_place(audit, text, message):

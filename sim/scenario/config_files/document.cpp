@@ -29,7 +29,11 @@ bool looks_like_yaml(std::string_view path, std::string_view text) {
 Document::Syntax syntax_of(std::string_view name, std::string_view text) {
     using enum Document::Syntax;
     if (is_source_code(name)) return code;
-    if (contains_any(text, {"ProducerConfig values:", "ConsumerConfig values:"})) return log;
+    // A comment in a file of settings can quote these too.
+    const bool has_settings =
+        name.ends_with(".yaml") || name.ends_with(".yml") || name.ends_with(".properties");
+    if (!has_settings && contains_any(text, {"ProducerConfig values:", "ConsumerConfig values:"}))
+        return log;
     if (name.ends_with(".tf") || name.ends_with(".tfvars") || text.starts_with("resource \"") ||
         text.contains("\nresource \""))
         return hcl;

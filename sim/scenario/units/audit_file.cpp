@@ -29,6 +29,7 @@ public:
 
     std::string read() && {
         const YamlNode& root = document_.root();
+        if (document_.syntax != Document::Syntax::yaml) fail(root, "this is not YAML");
         if (root.exists() && root.type != Type::map) fail(root, "expected a map of sections");
         if (document_.nodes.size() > 1) fail(document_.nodes[1], "expected only one document");
         for (const YamlNode& section : root.children) {
