@@ -122,8 +122,8 @@ lesson:
           - {en: "Billing has read these orders. Are they still in the logs?", zh: "看日志：这些订单 billing 都读过了。它们消失了吗？"}
           - {en: "Each group has its own committed offset for every partition. The audit group has none yet.", zh: "每个组在每个分区都有自己的书签，audit 还没有。"}
           - {en: "With no committed offset, auto.offset.reset applies, and earliest means the start of the log.", zh: "没有书签时由配置决定，earliest 的意思是：从最早的开始。"}
-        until: {record.processed: {node: audit}, nth: 80}
-        show: {views: [stage], hide: [replicas, acks], keep: [shop/1, shop/2]}
+        until: {record.processed: {node: audit, partition: orders/0}, nth: 3}
+        show: {views: [stage], hide: [replicas, acks], keep: [orders/0]}
         focus: [orders/0]
         pace: express
         reveal:

@@ -82,11 +82,11 @@ lesson:
         hints:
           - {en: "Each partition has one leader. Look for its label in the cluster view.", zh: 每个分区都有一个 Broker 当 Leader，舞台上有标记。}
         show: {hide: [watermarks, acks, buffers, effects, requests]}
-        until: {record.appended: {record: shop/7, node: broker-3}}
+        until: {message.delivered: {api: Produce, kind: request}, nth: 3}
         focus: [orders/2]
         reveal:
-          en: "That broker is the [[leader]] of orders/2. It appends order 7 at [[offset]] {offset(shop/7)}."
-          zh: 这是 orders/2 的 [[leader]]。订单 7 在那里的[[offset]]是 {offset(shop/7)}。
+          en: "That broker is the [[leader]] of orders/2. It appends order 7, and gives it the next [[offset]]. The dashed line is only a slow link."
+          zh: 这是 orders/2 的 [[leader]]。它会追加订单 7，并分配下一个[[offset]]。虚线只是一条较慢的链路。
       - ask:
           en: "There are three brokers and three partitions. How many disks will end up storing order 7?"
           zh: 三个 Broker，三个分区。订单 7 最终会在几块磁盘上？
@@ -118,7 +118,7 @@ lesson:
         hints:
           - {en: "Which replica determines when a record becomes readable?", zh: 哪些已经可以读，由谁决定？}
         show: {hide: [watermarks, acks, buffers, requests]}
-        until: {record.polled: {record: shop/7, node: audit}}
+        until: {message.sent: {api: Fetch, kind: response, from: broker-3, to: audit}}
         focus: [audit, shop/7]
         reveal:
           en: "The leader. By default, it handles all reads and writes. The follower replicates the log so it can take over if the leader fails."
@@ -231,8 +231,8 @@ lesson:
         focus: [audit]
         pace: express
         reveal:
-          en: "No. The consumer gets records one partition at a time, so it can process order 11 before order 1."
-          zh: 不会：audit 一个分区一个分区地读，所以订单 11 可能比订单 1 先生效。
+          en: "No. Each fetch takes its own time, and the link to broker-2 is slow. So the consumer can process order 11 before order 1."
+          zh: 不会：各分区的拉取快慢不一，到 broker-2 的链路又很慢，订单 11 可能先于订单 1。
       - ask:
           en: "To keep a customer's orders in sequence, how many partitions can they be spread across?"
           zh: 要让同一位顾客的订单不乱，它们最多可以放在几个分区里？
@@ -270,7 +270,7 @@ lesson:
           zh: 按顾客，或者只用一个。后者也行，但所有活都压在一个 Broker 和一个线程上。
       - compare: keyed
         pace: express
-        look: [order-key, order-global]
+        look: [order-key]
         ask:
           en: "Now the producer hashes each record's [[key]], such as customer-2, to choose the partition. What will the audit consumer see?"
           zh: 现在由[[key]]决定：对 customer-2 取哈希得到分区。还是那个 audit，它会看到什么？
@@ -285,7 +285,7 @@ lesson:
             why: {en: "Records with the same key go to the same partition if all producers use the same hash.", zh: 键相同就进同一分区，前提是各个发送方的哈希算法一致。}
         hints:
           - {en: "Customers 2 and 3 may be in different partitions.", zh: 顾客 2 和顾客 3 可能在不同分区。}
-        show: {keep: [shop/1, shop/6, shop/11, shop/16, shop/21, shop/26]}
+        show: {layers: [keys], hide: [replicas, watermarks, acks, score], keep: [shop/1, shop/6, shop/11, shop/16, shop/21, shop/26]}
         until: {record.processed: {record: shop/1}}
         reveal:
           en: "On the left, customer 1's order 26 came before order 1. On the right, each customer's orders are in sequence, but 30 came before 1."

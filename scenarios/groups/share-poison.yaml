@@ -67,6 +67,7 @@ lesson:
       pace: express
       reveal: {en: "After five deliveries, the leader archives it. It stays in the log, but is never charged, and billing gets no error.", zh: "投递五次之后，Leader 把它归档。它还在日志里，却永远不会被扣款，billing 也收不到任何错误。"}
     - compare: consumer-group
+      until: {record.effect: {record: shop/2}}
       pace: express
       look: [processed, lost-effect]
       ask: {en: "A consumer group retries order 2 instead, until the bug is fixed about 16 seconds later. What is the result?", zh: "消费者组则一直重试订单 2，直到约 16 秒后缺陷被修复。结果如何？"}

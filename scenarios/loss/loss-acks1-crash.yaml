@@ -132,8 +132,8 @@ lesson:
         en: "It gets the [[offset]] that order 3 had on the old leader. The [[leader-epoch|leader epoch]] is now {epoch(orders/0)}."
         zh: 正是订单 3 在旧 Leader 上的偏移量。[[leader-epoch]] 现在是 {epoch(orders/0)}。
     - ask:
-        en: "The old leader restarts with order 3 on its disk. What happens to order 3?"
-        zh: 旧 Leader 会带着磁盘上的订单 3 回来。订单 3 的结局是什么？
+        en: "Order 3 counts as lost, but the old leader still has it on its disk. When that broker restarts, what happens to its copy?"
+        zh: 订单 3 已算作丢失，但旧 Leader 的磁盘上还有一份。它重启后，这一份会怎样？
       answers:
         - text: {en: "It is replicated to the other brokers", zh: 被复制给其他副本}
           right: {lost-acked: 0}

@@ -79,6 +79,7 @@ lesson:
     - compare: one-in-flight
       pace: express
       look: [order-log, produce.latency.p50]
+      until: {record.appended: {record: shop/2}}
       ask:
         en: "Now the shop waits for each response before it sends the next order. Order 2 is rejected again. What happens?"
         zh: 另一个 shop 要等前一笔得到响应，才发下一笔。它的订单 2 也被拒绝一次。结果如何？
@@ -99,6 +100,7 @@ lesson:
     - compare: idempotence
       pace: express
       look: [order-log, retries, failed]
+      until: {batch.retried: {record: shop/5}}
       ask:
         en: "Five requests are in flight again, but idempotence gives each batch a sequence number. 3 arrives before 2. What does the leader do with 3?"
         zh: 仍有五个请求在途，但幂等让每个批次带上序列号。3 比 2 先到，Leader 会怎么处理 3？
