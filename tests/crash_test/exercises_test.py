@@ -1,5 +1,6 @@
 """The graders fail each skeleton and pass a solution, and the README's example works."""
 
+import json
 import re
 
 import pytest
@@ -28,6 +29,19 @@ def test_the_grader(command, name):
     (command.folder / name).write_text(skeleton.replace(*SOLUTIONS[name]))
     done = command.run("sh", "-c", grader)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_the_autograder_scores_a_solution_a_skeleton_and_a_missing_file(command):
+    exercises = command.root / "docs/exercises"
+    solved = (exercises / "lose_nothing.py").read_text().replace(*SOLUTIONS["lose_nothing.py"])
+    (command.folder / "lose_nothing.py").write_text(solved)
+    (command.folder / "charge_once.py").write_text((exercises / "charge_once.py").read_text())
+    done = command.run("python3", str(exercises / "autograder/grade.py"), ".", "results.json")
+    assert done.returncode == 0, done.stderr
+    tests = json.loads((command.folder / "results.json").read_text())["tests"]
+    assert [test["score"] for test in tests] == [1, 0, 0], tests
+    assert "verdict: failed" in tests[1]["output"]
+    assert "has no outbox_relay.py" in tests[2]["output"]
 
 
 def test_the_readme_solves_the_second_one(command):
