@@ -180,6 +180,13 @@ synonyms:
 # What people type when they want a lesson. A phrase counts most when the question has all of its
 # terms, in any order and either language. Give a single broad word only to the topic's main lesson.
 lessons:
+  why-a-queue: [new to kafka, beginner, 入门]
+  the-log: [shop story log]
+  commit-and-crash: [swap commit and work]
+  send-and-retry: [shop story send]
+  share-the-work: [shop story order]
+  a-broker-fails: [shop story broker]
+  why-so-fast: [shop story speed]
   life-of-a-record: [introduction, lifecycle, high watermark, producer broker consumer, producer to consumer flow, when is a record visible, committed record visible, send flow, 发送 过程]
   from-outside: [client api, example, producer example, consumer example, producer consumer code, write a consumer, write a producer, poll loop, create topic, java client, 收发, producer, produce consume, java, python]
   where-does-it-live: [topic, partition, broker, replica, architecture, topic partition, leader follower, stored, leader, cluster, follower, replication, 概念, concepts, terminology]

@@ -321,6 +321,7 @@ void MainWindow::onMoved() {
 
 void MainWindow::revealAll() {
     if (!open()) return;
+    lesson_->noteRevealed();
     if (lesson_->active()) lesson_->showEverything();
     workspace_.setRevealsAll(true);
     showBottom(Bottom::verdict);

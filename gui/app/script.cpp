@@ -18,6 +18,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QRegularExpression>
+#include <QScrollArea>
 #include <QTabBar>
 #include <QTabWidget>
 
@@ -220,6 +221,11 @@ QString Script::pointing(const QString& verb, const QString& rest) {
     }
     if (!target && clickRetired(window_, name)) return {};
     if (!target) return u"there is no %1 on the screen"_s.arg(rest);
+    // A list may have grown since the script was written.
+    if (qobject_cast<QAbstractButton*>(target->widget) != nullptr)
+        for (QWidget* outer = target->widget; outer != nullptr; outer = outer->parentWidget())
+            if (auto* area = qobject_cast<QScrollArea*>(outer))
+                area->ensureWidgetVisible(target->widget, 0, 0);
     if (verb == u"double"_s)
         input_.doubleClick(*target->widget, target->at);
     else if (more == u"right"_s)

@@ -278,6 +278,7 @@ void MainWindow::addFileCommands() {
     add(file, u"open"_s, {"Open…", "打开场景或轨迹文件…"}, {Qt::CTRL | Qt::Key_O},
         [this] { openFile(); });
     const auto save_as = [this](bool web_page) {
+        lesson_->noteRevealed();
         auto* dialog = new ExportDialog(
             workspace_, *world_,
             {.whole = [this](double scale) { return pictureOf(*this, scale); },
@@ -301,6 +302,7 @@ void MainWindow::addFileCommands() {
         }});
     add(file, u"film"_s, {"Export video…", "录制一段影片…"}, {},
         [this] {
+            lesson_->noteRevealed();
             auto* dialog = new FilmDialog(workspace_, *world_, openTitle(), this);
             connect(dialog, &FilmDialog::written, this, [this](const QString& path) {
                 say(workspace_.say({"Saved: %1", "已保存：%1"}).arg(path));

@@ -91,7 +91,10 @@ void MainWindow::addPageCommands() {
         {"New to Kafka? Start here", "初学 Kafka？从这里开始"}, {}, learn);
 
     add(file, u"share"_s, {"Share link…", "分享链接…"}, {},
-        [this] { shareDialog(workspace_, linkFragment(), this)->open(); },
+        [this] {
+            lesson_->noteRevealed();
+            shareDialog(workspace_, linkFragment(), this)->open();
+        },
         {.enabled = [this] { return mayBecomeDocument() || lesson_->player() != nullptr; },
          .line_before = true});
     const auto save = [this] {

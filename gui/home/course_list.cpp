@@ -49,8 +49,7 @@ QWidget* StartPage::makeRows(const std::vector<std::string>& ids) {
     for (const std::string& id : ids) {
         const sim::lesson::Lesson* lesson = library_.find(id);
         if (lesson == nullptr) continue;
-        auto* row = lessonRow(shortened(*lesson, shown_track(library_.course, progress_.track)),
-                              stateOf(*lesson, progress_),
+        auto* row = lessonRow(*lesson, stateOf(*lesson, progress_),
                               lesson == nextLesson() && !progress_.finished(id), workspace_);
         connect(row, &QPushButton::clicked, this,
                 [this, wanted = toQt(id)] { Q_EMIT lessonWanted(wanted); });

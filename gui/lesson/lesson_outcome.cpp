@@ -101,7 +101,7 @@ void LessonView::showChallenge(const Screen& screen, const LessonNote& note) {
     settings_->show(
         screen.phase == Phase::trying ? screen.choices : std::vector<sim::lesson::SettingChoice>(),
         screen.chosen, screen.acts_max);
-    if (!screen.tries && screen.new_terms.empty()) return;
+    if (!screen.tries) return;
     const std::string searching = fromQt(note.exploring);
     const std::string& language = workspace_.language();
     setText(side_,

@@ -230,7 +230,7 @@ void LessonPanel::open(const std::string& name) {
     name_ = name;
     practising_ = false;
     progress_failure_shown_ = false;
-    prepare([one = lesson::as_taken(*wanted, library_, progress_)](const JobControl& control) {
+    prepare([one = lesson::as_taken(*wanted, progress_)](const JobControl& control) {
         return lesson::prepare(one, {}, control.asker());
     });
 }
@@ -406,7 +406,7 @@ bool LessonPanel::asksToPoint() const {
 }
 
 bool LessonPanel::offerPoint(const QString& entity) {
-    return controller_ && controller_->point(fromQt(entity));
+    return controller_ && controller_->press(fromQt(entity));
 }
 
 void LessonPanel::hint() {

@@ -6,8 +6,9 @@
 namespace brokerscope::sim::scenario {
 
 inline constexpr std::string_view layer_words[] = {
-    "replicas", "watermarks", "positions", "epochs",       "keys",         "batches", "sequences",
-    "buffers",  "acks",       "effects",   "transactions", "coordinators", "disks",   "requests",
-    "polling",  "causes",     "score",     "quorum",       "calls",        "copies",  "locks"};
+    "replicas",  "watermarks", "positions", "epochs",  "keys",          "batches",
+    "sequences", "buffers",    "acks",      "effects", "transactions",  "coordinators",
+    "disks",     "requests",   "polling",   "causes",  "score",         "quorum",
+    "calls",     "copies",     "locks",     "leaders", "consumer-code", "producer-code"};
 
 }  // namespace brokerscope::sim::scenario

@@ -118,7 +118,20 @@ const Shape varied_values_shape{
 const Shape varied_shape{.what = "a map of paths and their values",
                          .own_names = Form::any,
                          .value = &varied_values_shape};
+constexpr Key lab_case_keys[] = {
+    {"set", &changes_shape, {}, "values by dotted path that the scenario has in this case"},
+    {"try", &text_shape, {}, "the task, in place of the last step's"},
+    {"goal", &expect_shape, {}, "its goal"},
+    {"solution", &fault_list_shape, {}, "actions that reach this goal"},
+    {"solution.set", &changes_shape, {}, "settings that reach this goal"},
+};
+const Shape lab_case_shape{.what = "a case of a lab", .keys = lab_case_keys};
+const Shape lab_cases_shape{.what = "a list of cases", .item = &lab_case_shape, .items_most = 100};
 constexpr Key lab_keys[] = {
+    {"cases",
+     &lab_cases_shape,
+     {},
+     "other forms of the task; a student's ID selects one, or the task as written"},
     {"vary", &varied_shape, {}, "values by dotted path; a student's ID selects one for each path"},
     {"symptoms",
      &word_list_shape,

@@ -54,8 +54,10 @@ bool remove_lab_solutions(Node& node) {
     for (Node& lesson : node.items) has_lab |= remove_lab_solutions(lesson);
     Node* const steps = node.find("steps");
     if (steps == nullptr || node.find("lab") == nullptr) return has_lab;
-    for (Node& step : steps->items)
-        for (const std::string_view key : {"solution", "solution.set"}) step.remove(key);
+    for (Node* const tasks : {steps, node.find("lab")->find("cases")})
+        if (tasks != nullptr)
+            for (Node& task : tasks->items)
+                for (const std::string_view key : {"solution", "solution.set"}) task.remove(key);
     node.remove("notes");
     return true;
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import {
-  brokerscope, button, desktop, download, entity, press, root, runTests, scratch, shoot, startSite,
+  brokerscope, button, desktop, download, entity, phone, press, root, runTests, scratch, shoot, startSite,
 } from './site.mjs'
 
 const site = await startSite('--track', 'class')
@@ -39,15 +39,23 @@ await runTests(site, {
       await page.getByText(/–90 min/).waitFor()
       await shoot(page, 'class')
       assert.equal((await page.pdf()).toString('latin1').match(/\/Type \/Page\b/g).length, 1)
-      await page.getByRole('link', { name: /^Start: Asynchronous/ }).click()
-      await page.getByText('New terms in this lesson').waitFor()
-      await shoot(page, 'class-terms')
+      await page.getByRole('link', { name: /^Start: 1. Why a queue/ }).click()
+      await page.getByText('A shop takes five orders').waitFor()
+    }),
+
+  'a student swaps two lines of code on a phone': () =>
+    site.visit('#lesson=commit-and-crash&step=5', phone, async page => {
+      await press(page, 'button:swap:billing')
+      await page.getByText('Goal reached').waitFor()
+      await shoot(page, 'lines-swapped')
     }),
 
   'a lab of each kind is solved, handed in and graded': () => site.visit('#course', desktop, async page => {
-    await openLab(page, /charge three/, ' S1234')
+    await openLab(page, /charge customers twice/, ' S1234')
+    const task = await page.getByText(/charge exactly \w+ customers/).textContent()
+    const wanted = 2 + ['two', 'three', 'four'].indexOf(task.match(/exactly (\w+)/)[1])
     const event = page.locator('.event')
-    for (let charges = 0; charges < 3;) {
+    for (let charges = 0; charges < wanted;) {
       const before = await event.textContent()
       await page.keyboard.press('ArrowRight')
       while (await event.textContent() === before) await page.waitForTimeout(10)
@@ -59,7 +67,8 @@ await runTests(site, {
     await shoot(page, 'lab-break')
 
     await openLab(page, /keep every order/)
-    for (const [name, value] of [['linger.ms', '5'], ['retries', '2147483647'], ['acks', 'all']]) {
+    const linger = await page.getByText(/Produce requests/).count() > 0 ? '100' : '5'
+    for (const [name, value] of [['linger.ms', linger], ['retries', '2147483647'], ['acks', 'all']]) {
       const setting = page.getByRole('combobox', { name })
       if (await setting.inputValue() === value) continue
       await setting.selectOption(value)

@@ -20,10 +20,10 @@ async function framesPerSecond() {
 }
 
 /** In the page. This also indexes the trace for the pictures, which `brokerscope run` does not. */
-async function millisecondsFor(scenario) {
+async function millisecondsFor(place) {
   window.remote ??= await (await import('./remote.js')).Remote.start()
   const start = performance.now()
-  await window.remote.call({ do: 'open', place: { scenario } })
+  await window.remote.call({ do: 'open', place })
   return performance.now() - start
 }
 
@@ -36,6 +36,16 @@ await runTests(site, {
     assert.ok(started <= 2000 && rate >= 58)
   }),
 
+  'every lesson opens within 5 s': () => site.visit('#audit', desktop, async page => {
+    const times = []
+    for (const { id } of JSON.parse(brokerscope('--json', 'lesson', 'list'))) {
+      times.push([await page.evaluate(millisecondsFor, { lesson: id }), id])
+    }
+    const [longest, id] = times.sort((a, b) => b[0] - a[0])[0]
+    console.log(`        the slowest of ${times.length} is ${id}: ${longest.toFixed(0)} ms`)
+    assert.ok(longest <= 5000)
+  }),
+
   'a simulation takes at most three times as long as natively': () =>
     site.visit('#audit', desktop, async page => {
       for (const scenario of scenarios) {
@@ -44,7 +54,7 @@ await runTests(site, {
           const start = performance.now()
           brokerscope('run', scenario, '--quiet', '--trace', 'speed.trace')
           native = Math.min(native, performance.now() - start)
-          browser = Math.min(browser, await page.evaluate(millisecondsFor, scenario))
+          browser = Math.min(browser, await page.evaluate(millisecondsFor, { scenario }))
         }
         console.log(`        ${scenario}: ${browser.toFixed(0)} ms, native ${native.toFixed(0)} ms`)
         assert.ok(browser <= 3 * native)

@@ -1,5 +1,5 @@
 scenario: lab-charge-twice
-title: &title {en: "Break it: charge three customers twice", zh: "弄坏它：让三位顾客被重复扣款"}
+title: &title {en: "Break it: charge customers twice", zh: "弄坏它：让顾客被重复扣款"}
 cluster:
   brokers: 3
   config: {min.insync.replicas: 2, offsets.topic.num.partitions: 1}
@@ -22,6 +22,13 @@ lesson:
     vary:
       clients.shop.send.start: [4000ms, 5500ms, 7000ms, 8500ms, 10000ms, 11500ms, 13000ms, 14500ms, 16000ms, 17500ms, 19000ms, 20500ms]
       clients.billing.process.takes: [100ms, 200ms]
+    cases:
+      - try: {en: "With one fault, make billing charge exactly two customers twice.", zh: "只用一个故障，让 billing 正好对两位顾客重复扣款。"}
+        goal: {dup-effect: {charge: 2}, lost-effect: {charge: 0}, acked: 6}
+        solution: [{when: {record.effect: {record: shop/2}}, do: {crash: billing}, for: 2s}]
+      - try: {en: "With one fault, make billing charge exactly four customers twice.", zh: "只用一个故障，让 billing 正好对四位顾客重复扣款。"}
+        goal: {dup-effect: {charge: 4}, lost-effect: {charge: 0}, acked: 6}
+        solution: [{when: {record.effect: {record: shop/4}}, do: {crash: billing}, for: 2s}]
   steps:
     - say: {en: "Billing polls six orders, charges each customer, and then [[commit|commits its offset]].", zh: "billing 拉取六个订单，逐个扣款，然后[[commit|提交偏移量]]。"}
     - try: {en: "With one fault, make billing charge exactly three customers twice.", zh: "只用一个故障，让 billing 正好对三位顾客重复扣款。"}

@@ -20,10 +20,23 @@ lesson:
     vary:
       clients.shop.send.start: [1000ms, 3500ms, 6000ms, 8500ms, 11000ms, 13500ms, 16000ms, 18500ms]
       cluster.topics.orders.replicas: ["[[1, 2, 3]]", "[[2, 3, 1]]", "[[3, 1, 2]]"]
+    cases:
+      - try: {en: "Let the first two orders through. Then block the others, and keep the partition from getting another leader.", zh: "放过前两个订单，挡住其余的，并且不让分区换 Leader。"}
+        goal: {acked: 2, elections: 0, reaches: [quorum.elected]}
+        solution:
+          - {when: {record.sent: {record: shop/1}}, do: {crash: controller-1}}
+          - {when: {record.sent: {record: shop/2}}, do: {crash: controller-2}}
+          - {when: {record.sent: {record: shop/3}}, do: {crash: "follower(orders/0, 1)"}}
+      - try: {en: "Let the first four orders through. Then block the others, and keep the partition from getting another leader.", zh: "放过前四个订单，挡住其余的，并且不让分区换 Leader。"}
+        goal: {acked: 4, elections: 0, reaches: [quorum.elected]}
+        solution:
+          - {when: {record.sent: {record: shop/3}}, do: {crash: controller-1}}
+          - {when: {record.sent: {record: shop/4}}, do: {crash: controller-2}}
+          - {when: {record.sent: {record: shop/5}}, do: {crash: "follower(orders/0, 1)"}}
   steps:
     - say: {en: "Three [[controller|controllers]] form a [[quorum]]. The shop retries each order for 20 s, which outlasts a normal failover.", zh: "三个[[controller]]组成[[quorum]]。shop 对每个订单重试 20 秒，足以等到正常的故障切换。"}
     - try: {en: "Let the first three orders through. Then block the others, and keep the partition from getting another leader.", zh: "放过前三个订单，挡住其余的，并且不让分区换 Leader。"}
-      goal: {acked: 3, elections: 0}
+      goal: {acked: 3, elections: 0, reaches: [quorum.elected]}
       acts: {allow: [crash], on: [broker-1, broker-2, broker-3, controller-1, controller-2, controller-3], at.most: 3}
       solution:
         - {when: {record.sent: {record: shop/2}}, do: {crash: controller-1}}

@@ -23,6 +23,13 @@ lesson:
     vary:
       clients.shop.send.start: [100ms, 630ms, 1160ms, 1690ms, 2220ms, 2750ms, 3280ms, 3810ms]
       cluster.topics.orders.replicas: ["[[1, 2, 3]]", "[[2, 3, 1]]", "[[3, 1, 2]]"]
+    cases:
+      - try: {en: "Make exactly one order overtake an earlier one, without any duplicate.", zh: "让正好一个订单超过它前面的一个订单，且不产生重复。"}
+        goal: {order-log: 1, dup-log: 0, acked: 5}
+        solution: [{when: {message.sent: {api: Produce, kind: request}, nth: 4}, do: {answer: NOT_ENOUGH_REPLICAS}}]
+      - try: {en: "Make exactly three orders overtake an earlier one, without any duplicate.", zh: "让正好三个订单超过它们前面的一个订单，且不产生重复。"}
+        goal: {order-log: 3, dup-log: 0, acked: 5}
+        solution: [{when: {message.sent: {api: Produce, kind: request}, nth: 2}, do: {answer: NOT_ENOUGH_REPLICAS}}]
   steps:
     - say: {en: "Idempotence is off, and five requests can be [[in-flight|in flight]]. Each carries one order.", zh: "幂等已关闭，最多五个请求同时[[in-flight|在途]]，每个带一个订单。"}
     - try: {en: "Make exactly two orders overtake an earlier one, without any duplicate.", zh: "让正好两个订单超过它们前面的一个订单，且不产生重复。"}

@@ -24,6 +24,10 @@ lesson:
       clients.shop.producer.acks: ["0", "1"]
       clients.shop.producer."linger.ms": ["5", "100"]
       clients.shop.producer.retries: ["0", "3"]
+    cases:
+      - set: {clients.shop.send.every: 10ms}
+        goal: {processed: 8, metrics: {requests.produce: "<= 2"}}
+        solution.set: {clients.shop.producer.acks: all, clients.shop.producer.retries: "2147483647", 'clients.shop.producer."linger.ms"': "100"}
   steps:
     - say: {en: "This shop loses orders when a broker fails. After each change that you make, a search tries to break it again.", zh: "Broker 一出故障，这个 shop 就丢订单。你每改一次配置，搜索都会再试着弄坏它。"}
     - try: {en: "Whichever broker fails, every order must be acknowledged and kept.", zh: "无论哪个 Broker 故障，每个订单都要得到确认并保住。"}
@@ -38,7 +42,7 @@ lesson:
         at.most: 3
       solution.set: {clients.shop.producer.acks: all, clients.shop.producer.retries: "2147483647", 'clients.shop.producer."linger.ms"': "5"}
       hints:
-        - {en: "First meet the latency goal. Then watch the run that the search has found.", zh: "先满足延迟目标，再看搜索找到的那次运行。"}
+        - {en: "First meet the goal without faults. Then watch the run that the search has found.", zh: "先满足没有故障时的目标，再看搜索找到的那次运行。"}
         - {en: "A failover takes about ten seconds. How long does the shop keep trying?", zh: "故障切换大约要十秒。shop 会坚持多久？"}
       debrief: {en: "acks=all keeps what was acknowledged, and unlimited retries outlast the failover.", zh: "acks=all 保住已确认的订单，不限次数的重试撑过了故障切换。"}
   takeaway: {en: "Use acks=all, and let delivery.timeout.ms limit the retries. Replication costs far less time than a long linger.ms.", zh: "使用 acks=all，让 delivery.timeout.ms 来限制重试。复制花的时间远少于过长的 linger.ms。"}

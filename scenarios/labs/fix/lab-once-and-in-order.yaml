@@ -25,6 +25,11 @@ lesson:
       clients.shop.producer."linger.ms": ["0", "200"]
       clients.shop.producer."max.in.flight.requests.per.connection": ["5", "1"]
       clients.shop.producer."batch.size": ["0", "16384"]
+    cases:
+      - set: {clients.shop.send.every: 20ms}
+        try: {en: "Each order must be in the log once and in sequence, with few requests.", zh: "每个订单都要按顺序在日志里出现一次，并且请求要少。"}
+        goal: {processed: 10, metrics: {requests.produce: "<= 2"}}
+        solution.set: {'clients.shop.producer."enable.idempotence"': "true", 'clients.shop.producer."batch.size"': "16384", 'clients.shop.producer."linger.ms"': "200"}
   steps:
     - say: {en: "The shop sends a burst of ten orders over an unreliable network. After each change that you make, a search tries network faults.", zh: "shop 通过不可靠的网络连发十个订单。你每改一次配置，搜索都会尝试各种网络故障。"}
     - try: {en: "Each order must be in the log once and in sequence, and be acknowledged quickly.", zh: "每个订单都要按顺序在日志里出现一次，并且很快得到确认。"}

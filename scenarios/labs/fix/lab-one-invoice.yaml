@@ -28,6 +28,10 @@ lesson:
     vary:
       clients.billing.consumer."max.poll.records": ["500", "1"]
       clients.shop.producer."linger.ms": ["5", "500"]
+    cases:
+      - set: {clients.shop.send.every: 100ms}
+        goal: {polled: 8, metrics: {requests.produce: "<= 5"}}
+        solution.set: {clients.billing.process.commit: in-transaction, 'clients.books.consumer."isolation.level"': read_committed, 'clients.shop.producer."linger.ms"': "500"}
   steps:
     - say: {en: "Billing writes an invoice for each order in a [[transaction]], and books reads the invoices. The search crashes and pauses the clients.", zh: "billing 在[[transaction]]里为每个订单写发票，books 读取发票。搜索会让客户端宕机或暂停。"}
     - try: {en: "Each order must get one invoice, and books must never see an aborted one.", zh: "每个订单要正好有一张发票，books 不能读到已中止的发票。"}

@@ -93,10 +93,9 @@ void list_course(const Common& common, const lesson::Library& library, const std
         for (const std::string& id : lesson::ids_in({module}))
             if (const lesson::Lesson* one = library.find(id);
                 one != nullptr && one->lab.has_value() == only_labs) {
-                const lesson::Lesson taken =
-                    track.empty() ? *one : lesson::in_track(library, *one, track);
-                list_one(common, taken, json);
-                if (common.json && !track.empty()) json.back()["new_terms"] = taken.new_terms;
+                list_one(common, *one, json);
+                if (common.json && !track.empty())
+                    json.back()["new_terms"] = lesson::unexplained_terms(library, *one, track);
             }
         if (!common.json && !only_labs && !module.discuss.in("en").empty())
             print_row(fmt::format("  {:<24} {:>2} min  {}",

@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace brokerscope::sim::cli {
 
@@ -51,6 +52,25 @@ std::string doubt_about_id(const lesson::Mark& mark) {
         if (mark.student.empty()) return "its labs were done without a student ID";
     }
     return {};
+}
+
+/// A file is graded out of the track's lessons, its former ones, or both if it has answers to both.
+std::size_t questions_for(const lesson::Mark& mark, const lesson::Library& library,
+                          const std::vector<std::string>& present,
+                          const std::vector<std::string>& former) {
+    const auto has_taken = [&](const std::vector<std::string>& ids) {
+        return std::ranges::any_of(
+            ids, [&](const std::string& id) { return mark.answers.lessons.contains(id); });
+    };
+    std::set<std::string> ids;
+    if (has_taken(former)) ids.insert(former.begin(), former.end());
+    if (ids.empty() || has_taken(present)) ids.insert(present.begin(), present.end());
+    std::size_t questions = 0;
+    for (const std::string& id : ids)
+        if (const lesson::Lesson* one = library.find(id); one != nullptr && !one->lab)
+            for (const lesson::Step& step : one->steps)
+                questions += step.question() != nullptr ? 1 : 0;
+    return questions;
 }
 
 std::vector<lesson::Mark> read_marks(const MarksOptions& options,
@@ -130,17 +150,17 @@ int grade(const Common& common, const MarksOptions& options) {
     if (!library || !library->errors.empty()) return exit_bad_input;
     const std::vector<std::string> assigned = lesson::ids_in(library->course.modules);
     std::vector<const lesson::Lesson*> labs;
-    std::size_t questions = 0;
-    for (const std::string& id : assigned) {
-        const lesson::Lesson* one = library->find(id);
-        if (one->lab) labs.push_back(one);
-        for (const lesson::Step& step : one->steps)
-            questions += !one->lab && step.question() != nullptr ? 1 : 0;
-    }
-    std::vector<lesson::Mark> marks = read_marks(options, assigned);
+    for (const std::string& id : assigned)
+        if (const lesson::Lesson* one = library->find(id); one->lab) labs.push_back(one);
+    const lesson::Track* track = lesson::find_track(library->course, options.own.track);
+    const auto former = track != nullptr ? track->formerly : std::vector<std::string>();
+    std::vector<std::string> graded = assigned;
+    graded.insert(graded.end(), former.begin(), former.end());
+    std::vector<lesson::Mark> marks = read_marks(options, graded);
     if (!options.roster.empty() && !use_roster(marks, options.roster)) return exit_bad_input;
     std::ranges::stable_sort(marks, {}, &lesson::Mark::name);
-    for (lesson::Mark& mark : marks) mark.questions = questions;
+    for (lesson::Mark& mark : marks)
+        mark.questions = questions_for(mark, *library, assigned, former);
     {
         Progress progress(common, "marks");
         const auto showing = [&](double start, const char* what) {

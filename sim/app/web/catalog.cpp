@@ -31,9 +31,7 @@ Json Catalog::cards(const std::vector<std::string>& ids) {
             all.push_back({{"id", id},
                            {"title", one->title.in(context_.language)},
                            {"question", one->question.in(context_.language)},
-                           {"minutes", lesson::shortened(*one, lesson::shown_track(library().course,
-                                                                                   progress_.track))
-                                           .minutes},
+                           {"minutes", one->minutes},
                            {"isLab", one->lab.has_value()},
                            {"isFinished", progress_.finished(id)}});
     return all;

@@ -62,7 +62,7 @@ public:
         } else if (name == "hint") {
             player().hint();
             on_lesson_changed();
-        } else if (!screen_.viewer().is_aiming() && controller_->point(entity)) {
+        } else if (!screen_.viewer().is_aiming() && controller_->press(entity)) {
             return Json::object();
         } else if (auto reply = screen_.command(name, request)) {
             if (name == "look") on_lesson_changed();
@@ -125,6 +125,8 @@ private:
     Result<void> change(std::string_view name, const Json& request) {
         if (name == "set") return set(request.at("setting"), request.at("value"));
         if (name == "practice" && !player().lesson().lab) return practice();
+        if (name == "next" || name == "skip")
+            if (auto ready = prepare_next_step(); !ready) return ready;
         if (name == "next") {
             player().go_on();
         } else if (name == "back") {
@@ -145,6 +147,19 @@ private:
             return unknown_command(name);
         }
         controller_->update();
+        return {};
+    }
+
+    /// Some lessons compare many long runs, so each is made only when a step needs it.
+    Result<void> prepare_next_step() {
+        const std::size_t wanted = std::min(player().step() + 2, player().lesson().steps.size());
+        if (player().prepared().steps.size() >= wanted || player().phase() == Phase::going)
+            return {};
+        const auto longer = lesson::prepare_first(wanted, player().prepared(),
+                                                  context_.working({"Simulating…", "正在模拟…"}));
+        if (!longer) return std::unexpected(without_scratch(longer.error(), context_));
+        original_ = *longer;
+        player().extend(*longer);
         return {};
     }
 
@@ -263,13 +278,11 @@ private:
 Result<std::unique_ptr<Page>> open_lesson(const lesson::Lesson& lesson, const Json& place,
                                           const Context& context, Catalog& catalog,
                                           std::string text) {
-    const auto prepared =
-        lesson::prepare(context.is_slide && !lesson.lab
-                            ? lesson
-                            : lesson::as_taken(lesson, catalog.library(), catalog.progress()),
-                        {}, context.working({"Preparing the lesson…", "正在准备课程…"}));
-    if (!prepared) return std::unexpected(without_scratch(prepared.error(), context));
     const auto step = std::clamp<std::int64_t>(place.value("step", std::int64_t{1}), 1, 1000);
+    const auto prepared = lesson::prepare_first(
+        static_cast<std::size_t>(step), {.lesson = lesson::as_taken(lesson, catalog.progress())},
+        context.working({"Preparing the lesson…", "正在准备课程…"}));
+    if (!prepared) return std::unexpected(without_scratch(prepared.error(), context));
     return std::make_unique<LessonPage>(*prepared, static_cast<std::size_t>(step - 1),
                                         std::move(text), context, catalog);
 }

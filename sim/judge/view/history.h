@@ -97,6 +97,9 @@ struct History {
     Series<ReaderPartition, Delivery> handled;
     Series<ReaderPartition, Delivery> recognized;  ///< found in the deduplication table
     Series<trace::Name, core::ErrorCode> commit_errors;
+    /// What a consumer does between its records. Automatic commits are not among it.
+    enum class Turn : std::uint8_t { started, committing, committed, ended };
+    Series<trace::Name, Turn> turns;
     Series<trace::Name, Row> rows;                            ///< by table
     Series<std::pair<trace::Name, trace::Name>, Call> calls;  ///< by caller and service
 

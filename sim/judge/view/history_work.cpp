@@ -7,6 +7,7 @@ namespace brokerscope::sim {
 class WorkFold {
     using Consumer = HistoryWriter::Consumer;
     using Polled = History::Polled;
+    using Turn = History::Turn;
 
 public:
     WorkFold(HistoryWriter& writer, const trace::Event& event, const ClusterView& view)
@@ -79,7 +80,12 @@ public:
     }
     void operator()(const trace::CommitAnswered& fact) {
         history_.commit_errors.set(event_.node, event_, fact.error);
+        turn_from(Turn::committing, Turn::committed);
     }
+    void operator()(const trace::CommitSent& fact) {
+        if (!fact.automatic) history_.turns.set(event_.node, event_, Turn::committing);
+    }
+    void operator()(const trace::NodeStarted&) { turn_from(Turn::ended, Turn::started); }
 
     void operator()(const trace::RowWritten& fact) {
         history_.rows.add(fact.table, event_, {{fact.client, fact.record}});
@@ -159,7 +165,13 @@ private:
                 release(&record);
     }
 
+    void turn_from(Turn from, Turn to) {
+        if (history_.turns.value_or(event_.node, event_.id, to) == from)
+            history_.turns.add(event_.node, event_, to);
+    }
+
     void end_process() {
+        history_.turns.set(event_.node, event_, Turn::ended);
         abandon([](const Polled&) { return true; });
         history_.commit_errors.set(event_.node, event_, core::ErrorCode::none);
     }

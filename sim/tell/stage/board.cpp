@@ -154,8 +154,9 @@ Board fill_board(const Pad& pad, const Reserved& reserved) {
     board.marks_wanted = std::clamp(labels, source.is_live ? 0 : 1,
                                     board.rows.size() * board.columns.size() == 1 ? 6 : 1);
     board.is_level = std::ranges::none_of(source.cast.readers, &Cast::Reader::is_share) &&
-                     !pad.shows(Layer::effects) && !board.rows.empty() &&
-                     !source.cast.readers.empty() && source.cast.services.empty() &&
+                     !pad.shows(Layer::effects) && !pad.shows(Layer::consumer_code) &&
+                     !board.rows.empty() && !source.cast.readers.empty() &&
+                     source.cast.services.empty() &&
                      (source.is_live || source.cast.readers.size() <= 2);
     board.producers = producer_boxes(pad, reserved.in_producer);
     if (!board.is_level) board.consumers = consumer_boxes(pad);

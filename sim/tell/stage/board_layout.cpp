@@ -25,6 +25,15 @@ double count_of(const auto& things) {
     return static_cast<double>(std::max<std::size_t>(things.size(), 1));
 }
 
+/// Code does not wrap, so a column that has some is at least this wide.
+double code_width(const std::vector<Box>& boxes, double width) {
+    const auto has_code = [](const Box& box) {
+        return std::ranges::any_of(box.shelves,
+                                   [](const Shelf& one) { return one.code.has_value(); });
+    };
+    return std::ranges::any_of(boxes, has_code) ? width : 0;
+}
+
 /// Above the first row.
 double header_of(const Board& board) { return board.form == Form::topic ? 4 : Board::header; }
 
@@ -140,6 +149,8 @@ double consumers_width(const Pad& pad, const Board& board, bool is_crowded) {
 
 double upright_producers_height(const Pad& pad, const Board& board) {
     if (pad.source.is_live) return 68;
+    if (board.producers.size() == 1 && code_width(board.producers, 1) > 0)
+        return least_height(pad, board.producers, upright_width - 20);
     return board.producers.empty() ? 0 : board.producers.size() == 1 ? 80 : 92;
 }
 
@@ -169,10 +180,14 @@ Size least_size(const Pad& pad, const Board& board, bool is_upright, const Reser
     const double right = board.is_level && pad.source.cast.readers.size() > 1 ? 274
                          : board.is_level || !board.consumers.empty()         ? narrow_consumers
                                                                               : 0;
-    const double clients = std::max(least_height(pad, board.producers, narrow_producers),
-                                    least_height(pad, board.consumers, narrow_consumers));
-    return {narrow_producers + std::max(labels_width(pad, board, true) + 6, 34.0) +
-                std::max(grid, 300.0) + 36 + right,
+    const double left =
+        std::max(narrow_producers, code_width(board.producers, Code::producer_width));
+    const double code = code_width(board.consumers, Code::consumer_width);
+    const double clients =
+        std::max(least_height(pad, board.producers, left),
+                 least_height(pad, board.consumers, std::max(narrow_consumers, code)));
+    return {left + std::max(labels_width(pad, board, true) + 6, 34.0) + std::max(grid, 300.0) + 36 +
+                std::max(right, code),
             std::max(middle - reserved.above_clients, clients <= 480 ? clients : 0)};
 }
 
@@ -185,11 +200,13 @@ void lay_out(const Pad& pad, Board& board, Rect area, const Reserved& reserved) 
         area.width <
         420 + groups * 216 + (board.form == Form::grid ? count_of(board.columns) : 2) * 220;
     const double spare = std::max(area.width - 700, 0.0) / 10;
-    const double producers = board.is_narrow      ? narrow_producers + spare
-                             : is_crowded         ? 140
-                             : pad.source.is_live ? 204
-                                                  : 174;
-    const double consumers = consumers_width(pad, board, is_crowded);
+    const double usual = board.is_narrow      ? narrow_producers + spare
+                         : is_crowded         ? 140
+                         : pad.source.is_live ? 204
+                                              : 174;
+    const double producers = std::max(usual, code_width(board.producers, Code::producer_width));
+    const double consumers = std::max(consumers_width(pad, board, is_crowded),
+                                      code_width(board.consumers, Code::consumer_width));
     const double labels = labels_width(pad, board, board.is_narrow);
     const double left = area.x + producers +
                         (board.is_narrow                     ? std::max(labels + 6, 34 + spare)

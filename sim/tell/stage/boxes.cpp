@@ -53,6 +53,7 @@ struct ShelfPlan {
         first = is_inline ? Point{title_width, 3} : Point{0, text + 1};
         columns = static_cast<std::size_t>(std::max((width - first.x + 4) / (card.width + 4), 1.0));
         height = shelf.rows == 0 ? text : std::max(text, first.y + shelf.rows * pitch() + 2);
+        if (shelf.code) height = shelf.code->height();
     }
     double pitch() const { return card.height + 4; }
 
@@ -167,6 +168,10 @@ double draw_shelf(Pad& pad, const Shelf& shelf, Rect area) {
         pad.frame_part(area, sprite_id(!shelf.entity.empty() ? shelf.entity
                                        : shelf.is_queue      ? "queue"
                                                              : without_numbers(shelf.title)));
+    if (shelf.code) {
+        draw_code(pad, *shelf.code, area);
+        return area.bottom();
+    }
     if (!shelf.entity.empty() && !pad.source.emphasis.is_aiming)
         pad.begin(shelf.entity.starts_with("effect:") ? EntityKind::effect : EntityKind::mark,
                   shelf.entity, area, shelf.title, shelf.title);

@@ -2,6 +2,7 @@
 // Clients and their databases, as a column of boxes. A box holds shelves: a title, and the records
 // that it counts. Where the height does not suffice, the least important shelves give way.
 
+#include "sim/tell/stage/client_code.h"
 #include "sim/tell/stage/pad.h"
 
 namespace brokerscope::sim::stage {
@@ -22,6 +23,7 @@ struct Shelf {
     bool is_queue = false;   ///< it is a tray, and its first cards matter more than its last
     double fill = 0;         ///< the part of the tray's capacity that is used
     std::string entity = {};
+    std::optional<Code> code = {};  ///< in place of a title and cards
 };
 
 struct Box {

@@ -61,6 +61,9 @@ private:
         Box box{.node = node,
                 .icon = Icon::consumer,
                 .group = reader_.title.empty() ? nullptr : &reader_};
+        if (pad_.shows(Layer::consumer_code))
+            if (auto code = consumer_code(source_, node))
+                box.shelves.push_back({.title = "code", .need = need_, .code = std::move(code)});
         add_assignment(box);
         add_producer_id(pad_, box);
         if (const scenario::Client* client = source_.scenario.client(node);

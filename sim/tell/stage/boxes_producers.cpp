@@ -42,6 +42,7 @@ public:
           box_{producer.node, Icon::producer} {}
 
     Box fill(bool only_calls) && {
+        if (pad_.shows(Layer::producer_code)) add_code();
         add_producer_id(pad_, box_);
         if (only_calls) {
             add_calls();
@@ -81,6 +82,14 @@ private:
         if (state_->failed > 0)
             box_.shelves.push_back(
                 {pad_.say("{} failed", "{} 条失败", state_->failed), Need::wanted, Tone::harm});
+    }
+
+    void add_code() {
+        const Need need = source_.cast.producers.size() == 1 ? Need::required : Need::wanted;
+        if (auto code = producer_code(source_, producer_.node))
+            box_.shelves.push_back({.title = "code", .need = need, .code = std::move(code)});
+        for (std::string& setting : producer_settings(source_, producer_.node))
+            box_.shelves.push_back({std::move(setting), need, Tone::strong});
     }
 
     void add_buffer() {

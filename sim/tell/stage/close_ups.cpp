@@ -20,7 +20,16 @@ bool applies(Layer layer, const Source& source) {
         case Layer::transactions:
             return source.shows(layer) || scenario::has_transactions(source.scenario);
         case Layer::locks: return std::ranges::any_of(cast.readers, &Cast::Reader::is_share);
-        case Layer::score: return !source.is_live;
+        case Layer::score:
+        case Layer::leaders: return !source.is_live;
+        case Layer::consumer_code:
+            return !source.is_live && std::ranges::any_of(cast.readers, [&](const auto& one) {
+                return !one.members.empty() && consumer_code(source, one.members.front());
+            });
+        case Layer::producer_code:
+            return !source.is_live && std::ranges::any_of(cast.producers, [&](const auto& one) {
+                return producer_code(source, one.node).has_value();
+            });
         case Layer::positions:
         case Layer::coordinators:
         case Layer::polling: return !cast.readers.empty();
@@ -70,13 +79,14 @@ bool draw_close_up(Pad& pad, Rect area) {
 }
 
 double draw_layer_menu(Pad& pad, Rect area) {
-    constexpr Size pitch{188, 38};
+    Size pitch{188, 38};
     std::vector<Layer> layers;
     for (std::size_t i = 0; i < std::size(scenario::layer_words); ++i)
         if (applies(static_cast<Layer>(i), pad.source)) layers.push_back(static_cast<Layer>(i));
     const double columns = std::clamp(std::floor((area.width - 14) / pitch.width), 2.0, 6.0);
-    const Rect menu{area.x, area.y, columns * pitch.width + 14,
-                    std::ceil(static_cast<double>(layers.size()) / columns) * pitch.height + 14};
+    const double rows = std::ceil(static_cast<double>(layers.size()) / columns);
+    if (rows > 9) pitch.height = 34;  // so that it fits on a phone
+    const Rect menu{area.x, area.y, columns * pitch.width + 14, rows * pitch.height + 14};
     pad.begin(EntityKind::mark, "mark:layers", menu, pad.say("Layers", "图层"),
               pad.say("Choose what the stage shows.", "选择舞台显示的内容。"));
     pad.sketch.box(menu, 12, {pad.theme.frame}, {pad.theme.ink, 1.5});

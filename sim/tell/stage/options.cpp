@@ -33,9 +33,12 @@ Bilingual title_of(Layer layer) {
                                            {"Controller quorum", "控制器 quorum"},
                                            {"Calls and waits", "调用和等待"},
                                            {"Copy path", "拷贝路径"},
-                                           {"Record locks", "消息锁"}};
+                                           {"Record locks", "消息锁"},
+                                           {"Leaders, controllers", "Leader 和控制器"},
+                                           {"Consumer code", "消费者代码"},
+                                           {"Producer code", "生产者代码"}};
     static_assert(std::size(titles) == std::size(scenario::layer_words));
-    static_assert(std::size(titles) == std::to_underlying(Layer::locks) + 1);
+    static_assert(std::size(titles) == std::to_underlying(Layer::producer_code) + 1);
     return titles[std::to_underlying(layer)];
 }
 

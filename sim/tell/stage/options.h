@@ -19,7 +19,8 @@ struct ProgramAccount;
 
 namespace brokerscope::sim::stage {
 
-/// In the order of `scenario::layer_words`. The last three each take the place of the logs.
+/// In the order of `scenario::layer_words`. Those from `quorum` to `locks` each take the place of
+/// the logs.
 enum class Layer : std::uint8_t {
     replicas,
     watermarks,
@@ -42,6 +43,9 @@ enum class Layer : std::uint8_t {
     calls,
     copies,
     locks,
+    leaders,
+    consumer_code,
+    producer_code,
 };
 
 std::optional<Layer> layer_named(std::string_view word);
@@ -87,6 +91,7 @@ struct Options {
     std::optional<Scores> scores = {};
     /// Of the recording that is drawn. It is shown in place of the cluster.
     const ProgramAccount* program = nullptr;
+    bool may_swap = false;  ///< a consumer's code has a button that swaps its work and its commit
 
     std::string zoomed_topic() const { return zoom.substr(0, zoom.rfind('/')); }
     void set(Layer layer, bool is_on);

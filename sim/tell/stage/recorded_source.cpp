@@ -30,6 +30,7 @@ RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& l
     places = look.places;
     emphasis.is_aiming = options.tool.value_or(Tool::other) != Tool::other;
     emphasis.tool = options.tool;
+    emphasis.may_swap = options.may_swap && options.has_controls;
     layers = layers_for(scenario).with(options.shown, options.hidden);
     for (const Harm& harm : moment.harms)
         if (harm.is_on_a_card() && harm.holds_at(now())) harms.push_back(&harm);
@@ -42,7 +43,7 @@ void RecordedSource::cast_nodes(const scene::Look& look) {
     for (const scenario::Broker& broker : scenario.cluster.brokers)
         cast.brokers.push_back(broker.id);
     for (const scenario::Controller& one : scenario.cluster.controllers)
-        cast.controllers.push_back(one.id);
+        if (shows(Layer::leaders)) cast.controllers.push_back(one.id);
     for (const scenario::Service& service : scenario.services) cast.services.push_back(service.id);
     const std::string topic = options_.zoomed_topic();
     const bool hides_clients = options_.zoom_hides_clients && scenario.topic(topic) != nullptr;

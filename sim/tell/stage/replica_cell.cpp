@@ -46,7 +46,7 @@ void ReplicaCell::draw() {
     draw_offsets();
     draw_notes(offsets_);
     draw_notes(captions_);
-    if (pad_.shows(Layer::watermarks)) draw_high_watermark();
+    if (pad_.shows(Layer::watermarks) && pad_.shows(Layer::leaders)) draw_high_watermark();
     if (is_main()) draw_last_stable_offset();
     if (is_main()) draw_readers();
 }
@@ -116,6 +116,10 @@ void ReplicaCell::draw_role() {
         rect = {end, rect.y, rect.right() - end - (pad_.shows(Layer::watermarks) ? 56 : 0), 18};
     }
     if (rect.height <= 0 || (is_topic && pad_.shows(Layer::transactions))) return;
+    if (!pad_.shows(Layer::leaders)) {
+        if (!board_.has_side_titles()) captions_.claim(cell_.x, rect.x - cell_.x, 0);
+        return;
+    }
     const bool leads = standing() == Standing::leader;
     // A leader that is down keeps a gray crown until another is elected.
     if (is_elected()) {

@@ -124,7 +124,7 @@ void ReplicaCell::draw_readers() {
                 flag(position, {who + pad_.say("Position {}", "位置 {}", position.value)},
                      pad_.theme.panel, pad_.theme.consumer);
     }
-    if (pad_.shows(Layer::positions))
+    if (pad_.shows(Layer::positions) && pad_.shows(Layer::leaders))
         label(captions_, before(replica_.log_end).value_or(cell_.right()) + 60,
               {pad_.say("Log end offset {}", "日志末端偏移量 {}", replica_.log_end.value),
                fmt::format("LEO {}", replica_.log_end.value)},

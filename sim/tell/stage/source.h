@@ -54,6 +54,7 @@ struct Emphasis {
     bool shows_risk = false;   ///< of records that are acked, and that no follower has
     bool has_subject = false;  ///< then such records get no ring
     std::optional<Tool> tool;  ///< that is being aimed
+    bool may_swap = false;     ///< as in `Options`
 };
 
 class Source {

@@ -57,8 +57,8 @@ void draw_rings(Pad& pad, const scene::Look& look) {
 }  // namespace
 
 Layers layers_for(const scenario::Scenario& scenario) {
-    Layers layers{Layer::replicas, Layer::buffers, Layer::acks,
-                  Layer::requests, Layer::causes,  Layer::score};
+    Layers layers{Layer::replicas, Layer::buffers, Layer::acks,   Layer::requests,
+                  Layer::causes,   Layer::score,   Layer::leaders};
     std::int64_t partitions = 0;
     for (const scenario::Topic& topic : scenario.cluster.topics)
         partitions += topic.partitions_max();
@@ -124,7 +124,7 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     const bool is_half = size.width < size.height * 1.7;
     const Size ample = look.theme.name == "projector"
                            ? Size{is_half ? 660.0 : 1080.0, 300}
-                           : Size{!is_half                                       ? 1250.0
+                           : Size{!is_half ? (pad.shows(Layer::leaders) ? 1250.0 : 1060.0)
                                   : tools_of(options).empty() || look.places > 0 ? 740.0
                                                                                  : 1000.0,
                                   300};

@@ -139,7 +139,7 @@ TEST_F(SandboxWindow, it_is_exported_and_inspected_like_any_run) {
 
 TEST_F(SandboxWindow, the_next_lesson_of_the_course_is_readable) {
     lines({"click button:door-course", "wait idle"});
-    const QWidget* row = window.findChild<QWidget*>(QStringLiteral("lesson-life-of-a-record"));
+    const QWidget* row = window.findChild<QWidget*>(QStringLiteral("lesson-why-a-queue"));
     ASSERT_NE(row, nullptr);
     const QColor ground =
         window.grab().toImage().pixelColor(row->mapTo(&window, QPoint(row->width() / 2, 5)));

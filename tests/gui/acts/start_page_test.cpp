@@ -66,9 +66,10 @@ TEST_F(DoorsTest, optional_lessons_are_folded_and_a_track_decides_what_comes_nex
     EXPECT_FALSE(named("lesson-the-topic-grew")->isVisible());
     qobject_cast<QAbstractButton*>(named("optional-order"))->click();
     EXPECT_TRUE(named("lesson-the-topic-grew")->isVisible());
-    lines({"click button:track-class", "expect 0–10 min", "click button:lesson-answer-now",
-           "expect New terms in this lesson"});
-    EXPECT_EQ(doors().nextLesson()->id, "answer-now");
+    lines({"click button:track-class", "expect 0–13 min"});
+    EXPECT_EQ(doors().nextLesson()->id, "why-a-queue");
+    lines({"click button:track-on-call"});
+    EXPECT_EQ(doors().nextLesson()->id, "life-of-a-record");
 }
 
 TEST_F(DoorsTest, a_lab_asks_for_an_id_and_its_solution_passes_the_replay) {
@@ -79,7 +80,7 @@ TEST_F(DoorsTest, a_lab_asks_for_an_id_and_its_solution_passes_the_replay) {
     dialog->accept();
     lines({"wait idle", "click button:goOn", "refuse It cannot be done"});
     for (const auto& [place, value] :
-         {std::pair(3, "0"), std::pair(2, "16384"), std::pair(0, "true")}) {
+         {std::pair(3, "200"), std::pair(2, "16384"), std::pair(0, "true")}) {
         QComboBox* box = window.lesson().findChildren<QComboBox*>().at(place);
         box->setCurrentText(toQt(value));
         Q_EMIT box->activated(box->currentIndex());
@@ -90,6 +91,26 @@ TEST_F(DoorsTest, a_lab_asks_for_an_id_and_its_solution_passes_the_replay) {
     grade_labs(marks, {window.lesson().library().find("lab-once-and-in-order")}, {}, "en",
                [](double) { return true; });
     EXPECT_EQ(marks[0].labs_passed(), 1U) << marks[0].labs[0].why;
+}
+
+TEST_F(DoorsTest, whatever_shows_the_future_of_an_open_question_counts_as_revealed) {
+    const std::pair<const char*, const char*> ways[] = {
+        {"share", "why-a-queue"}, {"webPage", "send-and-retry"}, {"reveal", "why-so-fast"}};
+    for (const auto& [command, id] : ways) {
+        line(toQt(std::string("lesson ") + id));
+        lines({"wait paused", "click button:goOn"});
+        window.findChild<QAction*>(toQt(command))->trigger();
+        EXPECT_TRUE(window.lesson().progress().lessons.at(id).steps.at(1).revealed) << command;
+        for (QDialog* dialog : window.findChildren<QDialog*>()) dialog->reject();
+    }
+}
+
+TEST_F(DoorsTest, a_student_swaps_two_lines_of_code) {
+    lines({"lesson commit-and-crash"});
+    for (int i = 0; i < 20 && window.lesson().player()->step() < 4; ++i)
+        lines({"wait paused", "key PgDown"});
+    lines({"wait paused", "click button:swap:billing", "wait idle", "wait 30s",
+           "expect Goal reached"});
 }
 
 TEST_F(DoorsTest, a_lesson_step_has_embed_code) {

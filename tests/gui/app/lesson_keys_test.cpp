@@ -81,6 +81,9 @@ TEST_F(LessonKeys, return_alone_leads_from_the_first_screen_to_the_end) {
     lines({"key Return", "wait idle"});
     ASSERT_NE(window.lesson().player(), nullptr);
     play_with("Return");
+    lines({"key Return", "wait idle"});
+    ASSERT_EQ(player().lesson().id, "the-log");
+    play_with("Return");
     EXPECT_GE(numbers, 1);
 }
 

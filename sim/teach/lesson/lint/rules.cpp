@@ -7,6 +7,7 @@
 #include "sim/teach/lesson/lint/lab_rules.h"
 #include "sim/teach/lesson/lint/sight.h"
 #include "sim/teach/lesson/lint/spoilers.h"
+#include "sim/teach/lesson/lint/track_rules.h"
 #include "sim/teach/lesson/lint/wording.h"
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/model/find_stop.h"
@@ -134,6 +135,8 @@ private:
         for (const std::string& id : lesson_.needs)
             if (library_.find(id) == nullptr)
                 complain(lesson_.place, fmt::format("there is no lesson \"{}\"", id));
+        for (const std::string& line : unmet_needs(lesson_, library_))
+            complain(lesson_.place, line);
         for (const Step& step : lesson_.steps) {
             std::visit([&](const auto& what) { words(what); }, step.what);
             // Who writes a lesson of their own may read the names of figures, too.

@@ -66,10 +66,15 @@ std::uint64_t variant_count(const Lesson& lab) {
     std::uint64_t count = 1;
     if (const Question* question = lab.steps.back().question())
         count = static_cast<std::uint64_t>(std::ranges::count_if(question->answers, hides_fault));
-    if (lab.lab)
-        for (const SettingChoice& one : lab.lab->varied)
-            count = std::min(count * one.values.size(), variants_max + 1);
-    return count;
+    if (!lab.lab) return count;
+    for (const SettingChoice& one : lab.lab->varied)
+        count = std::min(count * one.values.size(), variants_max + 1);
+    return count * (lab.lab->cases.size() + 1);
+}
+
+std::uint64_t without_case(const Lesson& lab, std::uint64_t number) {
+    ASSERT(lab.lab.has_value());
+    return number % (variant_count(lab) / (lab.lab->cases.size() + 1));
 }
 
 std::uint64_t variant_number(const Lesson& lab, std::string_view student) {
@@ -79,9 +84,18 @@ std::uint64_t variant_number(const Lesson& lab, std::string_view student) {
 Lesson lab_variant(Lesson lab, std::uint64_t number) {
     ASSERT(lab.lab && lab.lab->sets.empty() && number < variant_count(lab));
     auto& task = lab.steps.back().what;
+    std::vector<std::pair<std::string, std::string>> sets;
     for (const auto& [path, values] : lab.lab->varied) {
-        const std::string& value = values[number % values.size()];
+        sets.emplace_back(path, values[number % values.size()]);
         number /= values.size();
+    }
+    // The case is chosen last, so that more cases leave each student the same values of `vary`.
+    if (std::holds_alternative<Try>(task) && number > 0) {
+        const LabCase& own = lab.lab->cases.at(number - 1);
+        sets.insert(sets.end(), own.sets.begin(), own.sets.end());
+        task = own.task;
+    }
+    for (const auto& [path, value] : sets) {
         lab.lab->sets.push_back(fmt::format("{}={}", path, value));
         if (auto* challenge = std::get_if<Try>(&task)) start_from(*challenge, path, value);
     }

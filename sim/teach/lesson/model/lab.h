@@ -19,6 +19,8 @@ std::string normal_student_id(std::string_view typed);
 std::uint64_t variant_count(const Lesson& lab);
 /// From 0. Stored submissions depend on it, so it never changes.
 std::uint64_t variant_number(const Lesson& lab, std::string_view student);
+/// The variant with the same values of `vary`, and the task as it is written.
+std::uint64_t without_case(const Lesson& lab, std::uint64_t number);
 Lesson lab_variant(Lesson lab, std::uint64_t number);
 Lesson for_student(const Lesson& lab, std::string_view student);
 

@@ -163,6 +163,12 @@ struct Practice {
     std::vector<std::string> says;  ///< errors as clients and logs print them
 };
 
+/// Another form of a lab's task, which has another answer.
+struct LabCase {
+    std::vector<std::pair<std::string, std::string>> sets;  ///< paths and their values
+    Try task;
+};
+
 /// What makes a lesson a lab (lab.h).
 struct Lab {
     std::vector<SettingChoice> varied;
@@ -170,6 +176,7 @@ struct Lab {
     // Of one student's variant.
     std::string student = {};
     std::vector<std::string> sets = {};  ///< `PATH=VALUE`
+    std::vector<LabCase> cases = {};     ///< besides the task as it is written
 };
 
 struct Lesson {
@@ -197,8 +204,6 @@ struct Lesson {
     Place place;
     Layering layering = {};
     std::optional<Lab> lab = {};
-    /// Terms that it takes for granted, and that its track has not introduced before.
-    std::vector<std::string> new_terms = {};
 
     /// On screen at a step, from 0.
     const std::vector<std::string>& views_at(std::size_t step) const;

@@ -44,8 +44,8 @@ constexpr scenario::Key track_keys[] = {
     {"title", &scenario::text_shape, {}, "the track title", true},
     {"summary", &scenario::text_shape, {}, "what it covers"},
     {"modules", &modules_shape, {}, "its parts; default: the modules of the course"},
-    {"challenges", &scenario::boolean_shape, "true",
-     "false ends each lesson before its closing challenges"},
+    {"formerly", &id_list_shape, {}, "lessons that it had earlier, whose answers are still graded"},
+    {"challenges", &scenario::boolean_shape, "true", "no effect; students can skip any challenge"},
 };
 const Shape track_shape{.what = "a track", .keys = track_keys};
 const Shape tracks_shape{.what = "a list of tracks", .item = &track_shape};
@@ -111,7 +111,7 @@ std::expected<Course, Diagnostics> load_course(std::string_view text, std::strin
                 diagnostics.add(item.place(), "another track has the same id");
             course.tracks.push_back({item["id"].string(), scenario::read_text(item["title"]),
                                      scenario::read_text(item["summary"]),
-                                     read_modules(item["modules"]), item["challenges"].boolean()});
+                                     read_modules(item["modules"]), strings_in(item["formerly"])});
         }
     }
     if (!diagnostics.empty()) return std::unexpected(std::move(diagnostics));

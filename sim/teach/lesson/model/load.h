@@ -31,7 +31,8 @@ struct Track {
     scenario::Text title;
     scenario::Text summary;
     std::vector<Module> modules;  ///< empty: those of the course
-    bool has_challenges = true;   ///< false: each lesson ends before its closing challenges
+    /// The lessons that it had before these modules. Answers to them are still graded.
+    std::vector<std::string> formerly = {};
 };
 
 struct Course {

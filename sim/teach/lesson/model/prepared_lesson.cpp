@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 
 namespace brokerscope::sim::lesson {
 
@@ -27,10 +28,17 @@ public:
         prepared_->lesson = lesson;
     }
 
-    std::expected<std::shared_ptr<const PreparedLesson>, std::string> prepare() {
+    void reuse_runs_of(const PreparedLesson& earlier) {
+        prepared_->variants = earlier.variants;
+        prepared_->runs = earlier.runs;
+        for (const auto& run : earlier.runs) positions_.push_back(beginning_of(*run));
+    }
+
+    std::expected<std::shared_ptr<const PreparedLesson>, std::string> prepare(std::size_t steps) {
         const Lesson& lesson = prepared_->lesson;
         if (!run_of(lesson.variant)) return std::unexpected(error_);
-        for (const Step& step : lesson.steps) {
+        for (const Step& step :
+             std::span(lesson.steps).first(std::min(steps, lesson.steps.size()))) {
             auto done =
                 std::visit([&](const auto& what) { return prepare(step, what); }, step.what);
             if (!done || (step.chart && !measure(*step.chart, *done)))
@@ -388,7 +396,14 @@ std::string fault_of(const Question& question, const PreparedStep& step) {
 
 std::expected<std::shared_ptr<const PreparedLesson>, std::string> prepare(
     const Lesson& lesson, std::optional<std::uint64_t> seed, const std::function<bool()>& go_on) {
-    return Preparation(lesson, seed, go_on).prepare();
+    return Preparation(lesson, seed, go_on).prepare(lesson.steps.size());
+}
+
+std::expected<std::shared_ptr<const PreparedLesson>, std::string> prepare_first(
+    std::size_t steps, const PreparedLesson& earlier, const std::function<bool()>& go_on) {
+    Preparation preparation(earlier.lesson, {}, go_on);
+    preparation.reuse_runs_of(earlier);
+    return preparation.prepare(steps);
 }
 
 }  // namespace brokerscope::sim::lesson

@@ -83,9 +83,9 @@ struct PreparedStep {
 
 struct PreparedLesson {
     Lesson lesson;
-    std::vector<std::string> variants;                   ///< of `runs`
-    std::vector<std::shared_ptr<const Recording>> runs;  ///< 0: the lesson's own
-    std::vector<PreparedStep> steps;                     ///< beside lesson.steps
+    std::vector<std::string> variants = {};                   ///< of `runs`
+    std::vector<std::shared_ptr<const Recording>> runs = {};  ///< 0: the lesson's own
+    std::vector<PreparedStep> steps = {};                     ///< beside lesson.steps
 };
 
 /// Runs what is needed. `seed`: instead of the scenario's (to test). Errors: a line; an empty one:
@@ -93,6 +93,11 @@ struct PreparedLesson {
 std::expected<std::shared_ptr<const PreparedLesson>, std::string> prepare(
     const Lesson& lesson, std::optional<std::uint64_t> seed = {},
     const std::function<bool()>& go_on = {});
+
+/// Only the first steps, for a front end that waits while it simulates. `earlier` has the lesson,
+/// and any runs that it has are used again.
+std::expected<std::shared_ptr<const PreparedLesson>, std::string> prepare_first(
+    std::size_t steps, const PreparedLesson& earlier, const std::function<bool()>& go_on);
 
 /// What a variant is called where runs stand beside each other.
 std::string title_of(const PreparedLesson& prepared, std::string_view variant,

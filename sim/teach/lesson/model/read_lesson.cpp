@@ -71,6 +71,7 @@ public:
         if (is_lab_) lesson.lab = lab(view["lab"]);
         for (const ShapedValue& step : view["steps"].items())
             lesson.steps.push_back(this->step(step));
+        if (lesson.lab) add_cases(view["lab"]["cases"], lesson.steps, *lesson.lab);
         lesson.takeaway = text(view["takeaway"]);
         lesson.practice = {strings(view["practice"]["settings"]), text(view["practice"]["signs"]),
                            strings(view["practice"]["says"])};
@@ -104,6 +105,22 @@ private:
         for (const ShapedValue& item : view["symptoms"].items_or_self())
             read.symptoms.push_back(figure(item));
         return read;
+    }
+
+    void add_cases(const ShapedValue& list, const std::vector<Step>& steps, Lab& lab) {
+        const Try* task = steps.empty() ? nullptr : std::get_if<Try>(&steps.back().what);
+        for (const ShapedValue& view : list.items()) {
+            if (task == nullptr)
+                return add(list.place(), "\"cases\" needs a lab that ends with try");
+            LabCase one{.sets = {}, .task = *task};
+            for (const scenario::NamedValue& setting : view["set"].own_entries())
+                one.sets.emplace_back(*setting.name, setting.value.text());
+            if (view["try"].in_file()) one.task.text = text(view["try"]);
+            if (view["goal"].in_file()) one.task.goal = goal(view["goal"]);
+            if (view["solution"].in_file() || view["solution.set"].in_file())
+                read_solution(view, one.task);
+            lab.cases.push_back(std::move(one));
+        }
     }
 
     Search search(const ShapedValue& view) {
@@ -402,6 +419,21 @@ private:
         return ids;
     }
 
+    scenario::Expect goal(const ShapedValue& view) {
+        scenario::Expect read = expect(view);
+        if (!read.compare.empty())
+            add(view.place(), "a goal is checked on a single run, so it cannot use \"compare\"");
+        return read;
+    }
+
+    void read_solution(const ShapedValue& view, Try& attempt) {
+        attempt.solution = scenario::read_faults(view["solution"], judged(), diagnostics_);
+        attempt.solution_sets.clear();
+        for (const scenario::NamedValue& setting : view["solution.set"].own_entries())
+            attempt.solution_sets.push_back(
+                fmt::format("{}={}", *setting.name, setting.value.text()));
+    }
+
     Try attempt(const ShapedValue& view) {
         Try attempt;
         attempt.place = view.place();
@@ -410,10 +442,7 @@ private:
         for (const std::string_view key : {"goal", "acts"})
             if (!view[key].in_file())
                 add(view.place(), fmt::format("a try step needs \"{}\"", key));
-        if (view["goal"].in_file()) attempt.goal = expect(view["goal"]);
-        if (!attempt.goal.compare.empty())
-            add(view["goal"].place(),
-                "a goal is checked on a single run, so it cannot use \"compare\"");
+        if (view["goal"].in_file()) attempt.goal = goal(view["goal"]);
         attempt.allowed = strings(view["acts"]["allow"]);
         attempt.on = node_ids(view["acts"]["on"]);
         for (const scenario::NamedValue& setting : view["acts"]["set"].own_entries())
@@ -421,13 +450,10 @@ private:
         if (attempt.allowed.empty() && attempt.settings.empty())
             add(view["acts"].place(), "\"acts\" needs \"allow\" or \"set\"");
         attempt.acts_max = view["acts"]["at.most"].small_integer();
-        attempt.solution = scenario::read_faults(view["solution"], judged(), diagnostics_);
+        read_solution(view, attempt);
         if (view["search"].in_file()) attempt.search = search(view["search"]);
         attempt.debrief = text(view["debrief"]);
         attempt.impossible = text(view["impossible"]);
-        for (const scenario::NamedValue& setting : view["solution.set"].own_entries())
-            attempt.solution_sets.push_back(
-                fmt::format("{}={}", *setting.name, setting.value.text()));
         // The search for a way goes through acts, not through settings.
         if (view["acts"]["set"].in_file() && view["impossible"].in_file())
             add(view["impossible"].place(),

@@ -106,38 +106,18 @@ std::vector<std::string> ids_in(const std::vector<Module>& modules) {
     return ids;
 }
 
-Lesson shortened(Lesson lesson, const Track* track) {
-    if (track == nullptr || track->has_challenges || lesson.lab) return lesson;
-    // Only from the end, so that a step has the same number in every track.
-    const auto all = std::ssize(lesson.steps);
-    while (lesson.steps.size() > 1 && std::holds_alternative<Try>(lesson.steps.back().what))
-        lesson.steps.pop_back();
-    lesson.minutes =
-        static_cast<std::int32_t>((lesson.minutes * std::ssize(lesson.steps) + all - 1) / all);
-    return lesson;
-}
-
-Lesson in_track(const Library& library, const Lesson& lesson, std::string_view track) {
-    const std::vector<Module>& modules = modules_of(library.course, track);
-    // A lesson from elsewhere has no known past, and a teacher's first draft needs no preface.
-    if (!contains(ids_in(modules), lesson.id) || lesson.lab || (lesson.is_own && track.empty()))
-        return lesson;
-    const Track* shown = shown_track(library.course, track);
+std::vector<std::string> unexplained_terms(const Library& library, const Lesson& lesson,
+                                           std::string_view track) {
+    if (lesson.lab) return {};
     Vocabulary vocabulary(library.glossary);
-    for (const Module& module : modules) {
+    for (const Module& module : modules_of(library.course, track)) {
         for (const std::string& id : module.lessons) {
             if (id == lesson.id) break;
-            if (const Lesson* earlier = library.find(id))
-                vocabulary.read(shortened(*earlier, shown));
+            if (const Lesson* earlier = library.find(id)) vocabulary.read(*earlier);
         }
         if (contains(module.lessons, lesson.id) || contains(module.further, lesson.id)) break;
     }
-    Lesson own = shortened(lesson, shown);
-    const std::vector<std::string> granted = vocabulary.read(own);
-    // In the glossary's order, in which later definitions build on earlier ones.
-    for (const Term& term : library.glossary.terms)
-        if (contains(granted, term.id)) own.new_terms.push_back(term.id);
-    return own;
+    return vocabulary.read(lesson);
 }
 
 std::vector<std::int32_t> schedule_of(const Library& library, std::string_view track) {
@@ -145,8 +125,7 @@ std::vector<std::int32_t> schedule_of(const Library& library, std::string_view t
     for (const Module& module : modules_of(library.course, track)) {
         starts.push_back(starts.back() + module.discuss_minutes);
         for (const std::string& id : module.lessons)
-            if (const Lesson* lesson = library.find(id))
-                starts.back() += shortened(*lesson, shown_track(library.course, track)).minutes;
+            if (const Lesson* lesson = library.find(id)) starts.back() += lesson->minutes;
     }
     return starts;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Tracks: selections of a course, in which every term is introduced before it is needed.
+// Tracks: selections of a course.
 
 #include "sim/teach/lesson/model/load.h"
 
@@ -13,10 +13,10 @@ const std::vector<Module>& modules_of(const Course& course, std::string_view tra
 /// Lessons, optional lessons and labs.
 std::vector<std::string> ids_in(const std::vector<Module>& modules);
 
-/// Without the challenges that the track skips.
-Lesson shortened(Lesson lesson, const Track* track);
-/// The same with its `new_terms`.
-Lesson in_track(const Library& library, const Lesson& lesson, std::string_view track);
+/// The glossary terms that the lesson uses before it or an earlier lesson of the track explains
+/// them.
+std::vector<std::string> unexplained_terms(const Library& library, const Lesson& lesson,
+                                           std::string_view track);
 /// When each module starts, and then when the last one ends. Labs and optional lessons do not
 /// count.
 std::vector<std::int32_t> schedule_of(const Library& library, std::string_view track);

@@ -3,6 +3,7 @@
 #include "core/base/assert.h"
 #include "sim/teach/lesson/challenge/challenge.h"
 #include "sim/teach/lesson/play/solution.h"
+#include "sim/teach/lesson/play/staging.h"
 
 #include <algorithm>
 #include <utility>
@@ -93,7 +94,22 @@ void LessonController::toggle_play() {
         host_.playhead()->toggle();
 }
 
-bool LessonController::point(const std::string& entity) {
+bool LessonController::swap_lines() {
+    const SettingChoice* order =
+        player_.phase() == Phase::trying ? order_of_lines(*player_.challenge()) : nullptr;
+    if (order == nullptr) return false;
+    const std::string swapped = order->path + "=" + order->values.back();
+    std::vector<std::string> sets = player_.chosen_settings();
+    if (std::erase(sets, swapped) == 0) {
+        if (player_.challenge()->acts_max == 1) sets.clear();
+        sets.push_back(swapped);
+    }
+    choose_settings(std::move(sets));
+    return true;
+}
+
+bool LessonController::press(const std::string& entity) {
+    if (entity.starts_with("button:swap:")) return swap_lines();
     if (!can_be_an_answer(entity) || !player_.point(entity)) return false;
     update();
     return true;

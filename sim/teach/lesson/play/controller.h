@@ -52,8 +52,8 @@ public:
     void on_run_changed();
 
     void toggle_play();
-    /// False unless the step asks to point at something, and `entity` is such a thing.
-    bool point(const std::string& entity);
+    /// True if `entity` answers a question that asks to point, or swaps two lines in a challenge.
+    bool press(const std::string& entity);
     /// The playhead may go past the step's stop from now on.
     void show_everything();
 
@@ -72,6 +72,7 @@ private:
     /// True if the playhead is at the stop already.
     bool follow();
     void reach_stop();
+    bool swap_lines();
     void search_with(std::vector<std::string> sets);
     void show_changed(const LessonHost::Run& run, const std::vector<std::string>& sets);
     void branch_to_solution(const LessonHost::Run& solution);

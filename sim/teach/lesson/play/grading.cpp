@@ -30,6 +30,12 @@ const StepRecord* task_record(const Mark& mark, const Lesson& lab) {
                : &found->second.steps.back();
 }
 
+std::uint64_t variant_done(const Lesson& lab, std::string_view student, const Moves& moves) {
+    const std::uint64_t number = variant_number(lab, student);
+    // A teacher's own lab has had its cases for as long as students have had the lab.
+    return moves.had_cases || lab.is_own ? number : without_case(lab, number);
+}
+
 /// One student's record of one question.
 struct Choice {
     std::size_t mark;
@@ -115,8 +121,8 @@ bool grade_labs(std::vector<Mark>& marks, const std::vector<const Lesson*>& labs
             if (const Question* question = own.steps.back().question(); question == nullptr) {
                 result.is_attempted = !record->moves.empty();
                 if (result.is_attempted)
-                    waiting[{i, variant_number(*labs[i], mark.student), record->moves}].push_back(
-                        &result);
+                    waiting[{i, variant_done(*labs[i], mark.student, record->moves), record->moves}]
+                        .push_back(&result);
             } else if (record->revealed) {
                 result = {own.id, true, false, "the answer was revealed"};
             } else if (record->chosen.size() == 1 && record->chosen[0] < question->answers.size()) {

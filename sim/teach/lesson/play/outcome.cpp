@@ -61,20 +61,6 @@ public:
         return lines;
     }
 
-    /// As glossary links: the definitions of a first lesson would fill several panels.
-    std::vector<Line> of_new_terms() const {
-        if (screen_.new_terms.empty()) return {};
-        Runs links;
-        for (const auto& [name, id] : screen_.new_terms) {
-            if (!links.empty())
-                links.push_back({std::string(scene::Bilingual{", ", "、"}.in(language_)), {}});
-            links.push_back({name, id});
-        }
-        return {Line{say({"New terms in this lesson (click one for its definition):",
-                          "本课的新术语（点击查看定义）："}),
-                     Phrase{std::move(links)}}};
-    }
-
 private:
     /// Then the result goes below the task, where it needs no scrolling.
     bool is_full_of_settings() const {
@@ -219,7 +205,7 @@ std::vector<Line> outcome_lines(const Screen& screen, const Cursor& playhead,
 
 std::vector<Line> challenge_lines(const Screen& screen, std::string_view how_to_act,
                                   const std::string* searching, std::string_view language) {
-    if (!screen.tries) return OutcomeWords(screen, language).of_new_terms();
+    if (!screen.tries) return {};
     return OutcomeWords(screen, language).of_challenge(how_to_act, searching);
 }
 

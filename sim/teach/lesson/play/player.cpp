@@ -7,12 +7,20 @@
 namespace brokerscope::sim::lesson {
 
 LessonPlayer::LessonPlayer(std::shared_ptr<const PreparedLesson> prepared)
-    : prepared_(std::move(prepared)), records_(prepared_->steps.size()) {
+    : prepared_(std::move(prepared)), records_(prepared_->lesson.steps.size()) {
     enter(0);
 }
 
 const PreparedStep* LessonPlayer::now() const {
-    return step_ < prepared_->steps.size() ? &prepared_->steps[step_] : nullptr;
+    if (step_ >= lesson().steps.size()) return nullptr;
+    ASSERT(step_ < prepared_->steps.size(), "a step is prepared before the student comes to it");
+    return &prepared_->steps[step_];
+}
+
+void LessonPlayer::extend(std::shared_ptr<const PreparedLesson> longer) {
+    ASSERT(longer->runs.front() == prepared_->runs.front() &&
+           longer->steps.size() >= prepared_->steps.size());
+    prepared_ = std::move(longer);
 }
 
 const Try* LessonPlayer::challenge() const {

@@ -107,8 +107,6 @@ struct Screen {
     bool can_go_back = false;
     stage::Options staging;
     bool is_lab = false;
-    std::vector<std::pair<std::string, std::string>>
-        new_terms;  ///< names and glossary IDs, at the first step
 };
 
 /// What the person did in a step: for the file of progress.
@@ -132,6 +130,8 @@ public:
 
     const PreparedLesson& prepared() const { return *prepared_; }
     const std::shared_ptr<const PreparedLesson>& shared() const { return prepared_; }
+    /// Takes more steps of the same lesson, from `prepare_first`.
+    void extend(std::shared_ptr<const PreparedLesson> longer);
     const Lesson& lesson() const { return prepared_->lesson; }
     std::size_t step() const { return step_; }
     /// The step whose picture is shown. A challenge explores a side case, so the takeaway returns

@@ -3,7 +3,6 @@
 #include "sim/tell/report/csv_field.h"
 
 #include "sim/teach/lesson/model/lab.h"
-#include "sim/teach/lesson/model/tracks.h"
 #include "sim/teach/lesson/play/progress_json.h"
 
 #include <fmt/format.h>
@@ -38,6 +37,7 @@ Json write(const StepRecord& record) {
     if (!record.moves.actions.empty()) json["actions"] = record.moves.actions;
     if (!record.moves.settings.empty()) json["settings"] = record.moves.settings;
     if (!record.moves.empty()) json["behavior_level"] = record.moves.behavior_level;
+    if (!record.moves.empty() && record.moves.had_cases) json["cases"] = true;
     return json;
 }
 
@@ -71,6 +71,7 @@ StepRecord read(const Json& json) {
                                     std::pair("settings", &record.moves.settings)})
         for (const Json& one : json.value(key, Json::array()))
             if (one.is_string()) into->push_back(one.get<std::string>());
+    record.moves.had_cases = record.moves.empty() || flag(json, "cases");
     // Release 0.3.0, the first with labs, did not state its level.
     if (const auto at = json.find("behavior_level"); at != json.end() && at->is_number_integer())
         record.moves.behavior_level = at->get<std::int64_t>();
@@ -80,9 +81,9 @@ StepRecord read(const Json& json) {
 }
 
 /// All that `write` may say of a step.
-constexpr std::array<std::string_view, 13> step_keys{
-    "told",    "chosen",          "number",   "pointed", "right",    "hints",         "attempts",
-    "reached", "said_impossible", "revealed", "actions", "settings", "behavior_level"};
+constexpr std::array<std::string_view, 14> step_keys{
+    "told",    "chosen",          "number",   "pointed", "right",    "hints",          "attempts",
+    "reached", "said_impossible", "revealed", "actions", "settings", "behavior_level", "cases"};
 
 /// Adds what `from` holds under keys that `into` does not have.
 void keep_others(Json& into, const Json& from) {
@@ -139,9 +140,8 @@ std::string lab_key(std::string_view lab, std::string_view student) {
     return fmt::format("{}@{}", lab, normal_student_id(student));
 }
 
-Lesson as_taken(const Lesson& lesson, const Library& library, const Progress& progress) {
-    return lesson.lab ? for_student(lesson, progress.student)
-                      : in_track(library, lesson, progress.track);
+Lesson as_taken(const Lesson& lesson, const Progress& progress) {
+    return lesson.lab ? for_student(lesson, progress.student) : lesson;
 }
 
 std::string Progress::to_json() const {

@@ -42,8 +42,8 @@ struct Progress {
 
 /// `LAB@STUDENT`, so that a mistyped ID loses no work.
 std::string lab_key(std::string_view lab, std::string_view student);
-/// The lesson as this student takes it: in their track, or in their variant.
-Lesson as_taken(const Lesson& lesson, const Library& library, const Progress& progress);
+/// The lesson as this student takes it: a lab in their variant.
+Lesson as_taken(const Lesson& lesson, const Progress& progress);
 
 /// Choices count from 1.
 std::string answer_text(const StepRecord& record);

@@ -60,20 +60,19 @@ scene::FigureChart gain_of(const Try& challenge, const Recording& before, const 
                      bar({"After the change", "改之后"}, is)}};
 }
 
-/// Each bar shows how far a symptom is from its value without a fault.
+/// Each symptom has two bars on a scale of its own: without the fault, and with it.
 scene::FigureChart symptoms_of(const PreparedStep& step, std::string_view language) {
-    scene::FigureChart chart{
-        .title = std::string(scene::Bilingual{"Symptoms: a longer bar is further from normal",
-                                              "症状：条越长，离正常值越远"}
-                                 .in(language))};
+    const auto say = [&](const scene::Bilingual& words, const std::string& name) {
+        return fmt::format(fmt::runtime(words.in(language)), name);
+    };
+    scene::FigureChart chart{.title = say({"Symptoms", "症状"}, "")};
     for (const Figure& figure : step.symptoms) {
         const FigureRow row = row_of(figure, language);
-        const auto [less, more] = std::minmax(figure.first, figure.second);
+        const std::int64_t most = std::max<std::int64_t>({figure.first, figure.second, 1});
         chart.bars.push_back(
-            {fmt::format(
-                 fmt::runtime(scene::Bilingual{"{} (normally {})", "{}（正常为 {}）"}.in(language)),
-                 row.name, row.first),
-             row.second, more <= 0 ? 0 : (more - less) * 100 / more});
+            {say({"{}, normally", "{}，正常时"}, row.name), row.first, figure.first * 100 / most});
+        chart.bars.push_back(
+            {say({"{}, now", "{}，现在"}, row.name), row.second, figure.second * 100 / most, 1});
     }
     return chart;
 }
@@ -160,12 +159,10 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     screen.can_go_back = step_ > 0 || (phase_ == Phase::told && now()->stop != now()->begin);
     screen.can_go_on = phase_ != Phase::asking && phase_ != Phase::finished;
     screen.is_lab = lesson().lab.has_value();
-    for (const std::string& id : lesson().new_terms)
-        if (const Term* term = glossary.find(id); term != nullptr && step_ == 0)
-            screen.new_terms.emplace_back(term->name(language), id);
     fill_chart(screen, language);
     screen.staging = staging_of(lesson(), pictured_step(), phase_ == Phase::asking);
     if (phase_ != Phase::trying) screen.staging.tools.emplace();
+    screen.staging.may_swap = phase_ == Phase::trying && order_of_lines(*challenge()) != nullptr;
     if (now() == nullptr) {
         Subject subject = subject_of(*prepared_, pictured_step(), false, cursor);
         screen.kept = std::move(subject.kept);

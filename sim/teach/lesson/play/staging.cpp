@@ -37,4 +37,12 @@ stage::Options staging_of(const Lesson& lesson, std::size_t step, bool is_asking
     return options;
 }
 
+const SettingChoice* order_of_lines(const Try& challenge) {
+    const auto found = std::ranges::find_if(challenge.settings, [](const SettingChoice& one) {
+        return one.path.ends_with(".process.commit") && one.values.size() == 2 &&
+               contains(one.values, "before") && contains(one.values, "after");
+    });
+    return found == challenge.settings.end() ? nullptr : &*found;
+}
+
 }  // namespace brokerscope::sim::lesson

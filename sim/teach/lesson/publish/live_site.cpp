@@ -59,9 +59,7 @@ nlohmann::json json_of(const std::vector<Module>& modules) {
 std::string course_file(const Course& course) {
     nlohmann::json tracks = nlohmann::json::array();
     for (const Track& track : course.tracks) {
-        tracks.push_back({{"id", track.id},
-                          {"title", json_of(track.title)},
-                          {"challenges", track.has_challenges}});
+        tracks.push_back({{"id", track.id}, {"title", json_of(track.title)}});
         if (!track.summary.in("en").empty()) tracks.back()["summary"] = json_of(track.summary);
         if (!track.modules.empty()) tracks.back()["modules"] = json_of(track.modules);
     }

@@ -27,7 +27,7 @@ LiveSource::LiveSource(const Sandbox& sandbox, const ViewState& state, std::stri
         if (harm.lasts()) harms.push_back(&harm);
     cast_nodes();
     emphasize();
-    layers = {replicas, buffers, causes};
+    layers = {replicas, buffers, causes, leaders};
     layers.set(watermarks, emphasis.zoom.has_value());
     layers = layers.with(state.stage.shown, state.stage.hidden);
 }

@@ -194,6 +194,29 @@ TEST(Labs, half_a_fix_fails) {
     }
 }
 
+TEST(Labs, the_solution_of_one_case_misses_the_others) {
+    for (const Lesson& lab : built_in_course().labs) {
+        if (lab.steps.back().question() != nullptr) continue;
+        const std::uint64_t last = variant_count(lab) - 1;
+        ASSERT_NE(without_case(lab, last), last) << lab.id;
+        const Moves copied = solution_moves(lab_variant(lab, without_case(lab, last))).value();
+        const auto attempt = replay(lab_variant(lab, last), copied, always);
+        EXPECT_FALSE(attempt && attempt->judged.reached) << lab.id;
+    }
+}
+
+TEST(Labs, an_answer_from_before_the_cases_keeps_its_mark) {
+    const Lesson& lab = *built_in_course().find("lab-charge-twice");
+    std::string student = "s";
+    while (without_case(lab, variant_number(lab, student)) == variant_number(lab, student))
+        student += "s";
+    const Lesson old = lab_variant(lab, without_case(lab, variant_number(lab, student)));
+    StepRecord record{.reached = true, .moves = solution_moves(old).value()};
+    EXPECT_FALSE(graded(lab.id, record, student).has_passed);
+    record.moves.had_cases = false;
+    EXPECT_TRUE(graded(lab.id, record, student).has_passed);
+}
+
 TEST(Labs, a_published_lab_loads_without_its_solution) {
     for (const Lesson& lab : built_in_course().labs) {
         const std::string text = scenario::text_to_store(read_file(lab.path), lab.path);

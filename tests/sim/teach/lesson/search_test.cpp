@@ -102,7 +102,7 @@ TEST(Search, works_without_a_vocabulary) {
 }
 
 TEST(Search, an_unfinished_question_shows_the_course_and_nonsense_shows_nothing) {
-    EXPECT_EQ(first_for("why is"), "life-of-a-record");
+    EXPECT_EQ(first_for("why is"), "why-a-queue");
     for (const char* nonsense : {"", " …？ ", "xyzzy", "\xff\x80"})
         EXPECT_EQ(first_for(nonsense), "nothing") << nonsense;
 }
