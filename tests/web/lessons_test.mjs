@@ -98,7 +98,7 @@ const playNamed = () => site.visit('#course', desktop, async page => {
 })
 
 await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed } : {
-  'life-of-a-record, on a phone, from the course page': () =>
+  'the first chapter, on a phone, from the course page': () =>
     site.visit('#course', phone, async page => {
       await page.getByRole('searchbox').waitFor()
       await shoot(page, 'course-phone')
