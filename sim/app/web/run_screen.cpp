@@ -4,6 +4,7 @@
 
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/sketch.h"
+#include "sim/tell/stage/marks.h"
 #include "sim/tell/stage/stage.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@ namespace brokerscope::sim::web {
 namespace {
 
 constexpr double title_height = 22;
+constexpr double tab_height = 30;
 /// A smaller picture is laid out at this size, and scaled down.
 constexpr scene::Size layout_least{560, 300};
 
@@ -64,10 +66,9 @@ void RunScreen::rewrite(RecordingPtr recording, RunDocument document, std::strin
 
 void RunScreen::compare_with(const RecordingPtr& recording, std::string first, std::string second) {
     titles_ = {std::move(first), std::move(second)};
-    if (recording == nullptr)
-        beside_.reset();
-    else if (beside_ == nullptr || beside_->shared() != recording)
-        beside_ = std::make_unique<Reel>(recording);
+    if (beside_ != nullptr && beside_->shared() == recording) return;
+    beside_ = recording == nullptr ? nullptr : std::make_unique<Reel>(recording);
+    shown_side_ = 0;
 }
 
 void RunScreen::set_focus(Viewer::EntityIds focus, Viewer::EntityIds kept, bool finds) {
@@ -103,28 +104,57 @@ Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {
             viewer_.draw(view, pane, look({area.width / scale, static_cast<double>(height)}))};
 }
 
+std::string RunScreen::title_of(std::size_t side, bool is_narrow) const {
+    // The text speaks of left and right, and one run may end before the other.
+    std::string title = titles_[side];
+    if (is_narrow)
+        title = context_.say(side == 0 ? scene::Bilingual{"Left: {}", "左：{}"}
+                                       : scene::Bilingual{"Right: {}", "右：{}"},
+                             title);
+    if (scene::clock_text(reel_->time()) != scene::clock_text(beside_->time()))
+        title += " · " + scene::clock_text((side == 0 ? reel_ : beside_)->time());
+    return title;
+}
+
+std::vector<Pane> RunScreen::both_runs(scene::Rect area) {
+    const bool is_narrow = area.width < narrow_width;
+    double& length = is_narrow ? area.height : area.width;
+    length = static_cast<int>(length / 2);
+    std::vector<Pane> panes;
+    for (std::size_t side = 0; side < 2; ++side) {
+        panes.push_back(title_pane(title_of(side, is_narrow), area, *context_.theme));
+        panes.push_back(
+            pane_of(side == 0 ? *reel_ : *beside_,
+                    {area.x, area.y + title_height, area.width, area.height - title_height}));
+        (is_narrow ? area.y : area.x) += length;
+    }
+    return panes;
+}
+
+std::vector<Pane> RunScreen::one_of_two_runs(scene::Rect area) {
+    using Look = stage::Button::Look;
+    Pane tabs{.list = {.size = {area.width, 2 * tab_height}, .ground = context_.theme->ground}};
+    stage::Marks marks(tabs.list, *context_.theme, context_.language);
+    for (std::size_t side = 0; side < 2; ++side)
+        marks.button(
+            {8, 3 + static_cast<double>(side) * tab_height, area.width - 16, tab_height - 4},
+            {.id = side == 0 ? "left-run" : "right-run",
+             .text = title_of(side, true),
+             .look = side == shown_side_ ? Look::chosen : Look::plain});
+    return {std::move(tabs),
+            pane_of(shown_side_ == 0 ? *reel_ : *beside_,
+                    {0, 2 * tab_height, area.width, area.height - 2 * tab_height})};
+}
+
 Frame RunScreen::frame(scene::Size size, double bar_width) {
     Frame frame{.is_moving = reel_->is_moving()};
-    const bool is_narrow = size.width < narrow_width;
-    scene::Rect area{0, 0, std::max(size.width, 240.0), std::max(size.height, 200.0)};
-    if (beside_ != nullptr && !is_narrow) area.width = static_cast<int>(area.width / 2);
-    if (beside_ != nullptr && is_narrow) area.height = static_cast<int>(area.height / 2);
-    if (beside_ == nullptr) frame.panes.push_back(pane_of(*reel_, area));
-    for (std::size_t side = 0; beside_ != nullptr && side < 2; ++side) {
-        Reel& reel = side == 0 ? *reel_ : *beside_;
-        // The text speaks of left and right, and one run may end before the other.
-        std::string title = titles_[side];
-        if (is_narrow)
-            title = context_.say(side == 0 ? scene::Bilingual{"Left: {}", "左：{}"}
-                                           : scene::Bilingual{"Right: {}", "右：{}"},
-                                 title);
-        if (scene::clock_text(reel_->time()) != scene::clock_text(beside_->time()))
-            title += " · " + scene::clock_text(reel.time());
-        frame.panes.push_back(title_pane(title, area, *context_.theme));
-        frame.panes.push_back(
-            pane_of(reel, {area.x, area.y + title_height, area.width, area.height - title_height}));
-        (is_narrow ? area.y : area.x) += is_narrow ? area.height : area.width;
-    }
+    const scene::Rect area{0, 0, std::max(size.width, 240.0), std::max(size.height, 200.0)};
+    if (beside_ == nullptr)
+        frame.panes.push_back(pane_of(*reel_, area));
+    else if (area.width < narrow_width && !context_.is_slide)
+        frame.panes = one_of_two_runs(area);  // half of a phone's stage is too small to read
+    else
+        frame.panes = both_runs(area);
     stage::Transport transport = transport_of(*reel_, timeline_state());
     transport.can_undo = branches_.can_undo();
     if (!context_.is_slide) transport.more = {{"views", context_.say({"View…", "视图…"})}};

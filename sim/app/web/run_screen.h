@@ -64,6 +64,10 @@ public:
 private:
     void show_branch(core::Instant time);
     Pane pane_of(Reel& reel, scene::Rect area);
+    std::string title_of(std::size_t side, bool is_narrow) const;
+    std::vector<Pane> both_runs(scene::Rect area);
+    /// With a button for each run, which shows it.
+    std::vector<Pane> one_of_two_runs(scene::Rect area);
     scene::Look look(scene::Size size) const;
     scene::TimelineState timeline_state();
 
@@ -83,6 +87,7 @@ private:
     std::unique_ptr<Reel> reel_;
     std::unique_ptr<Reel> beside_;
     std::array<std::string, 2> titles_;
+    std::size_t shown_side_ = 0;  // on a phone
     Future future_ = Future::shown;
     Viewer::EntityIds focus_, kept_;
     bool asks_for_record_ = false;  // else the text that is entered is looked up on the disk

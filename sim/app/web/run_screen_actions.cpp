@@ -104,6 +104,10 @@ Reply RunScreen::press(const std::string& entity, double across) {
     using Kind = Viewer::Pressed::Kind;
     if (move(entity, across)) return Json::object();
     if (entity == "button:views") return views();
+    if (entity == "button:left-run" || entity == "button:right-run") {
+        shown_side_ = entity == "button:left-run" ? 0 : 1;
+        return Json::object();
+    }
     const auto disk = viewer_.disk_place(*reel_);
     const Viewer::Pressed pressed = viewer_.press(*reel_, entity);
     asks_for_record_ = pressed.kind == Kind::find_record;
