@@ -136,8 +136,8 @@ lesson:
         - {at: 1.7s, do: {crash: broker-2}, for: 60s}
         - {at: 1.7s, do: {crash: broker-3}, for: 60s}
       debrief:
-        en: "It takes two. Orders then fail with an error, but no acknowledged order is lost."
-        zh: 需要两个。此时下单会报错，但已确认的订单一笔也不会丢。
+        en: "It takes two. No acknowledged order is lost. An order that timed out may still be in the log, and be charged later."
+        zh: 需要两个。已确认的订单一笔也不会丢。超时报错的订单可能已经写入日志，之后仍会被扣款。
   takeaway:
     en: "Use three replicas, acks=all and min.insync.replicas=2. Then one broker can fail without a loss, and the shop keeps selling."
     zh: 三副本、acks=all、min.insync.replicas=2：坏一个 Broker，既不丢消息，也不停止服务。
