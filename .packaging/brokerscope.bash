@@ -16,14 +16,14 @@ _brokerscope() {
 
     if [[ $before == --lang ]]; then
         words='en zh'
-    elif [[ $before == -* && $help =~ $before\ TEXT:\{([^}]*)\} ]]; then
+    elif [[ $before == -* && $help =~ $before\ [A-Z]+:\{([^}]*)\} ]]; then
         words=${BASH_REMATCH[1]//,/ }
-    elif [[ $before == -* && $help =~ $before\ [A-Z] && ! $help =~ $before\ Excludes ]]; then
+    elif [[ $before == -* && $help =~ $before(,--[a-z-]+)?\ [A-Z] ]]; then
         words=  # the option takes a value, possibly a file
     elif [[ $word == -* ]]; then
         words=$(grep '^ *-' <<<"$help" | grep -oE -e '--[a-z][a-z-]*')
     elif [[ $help == *Subcommands:* ]]; then
-        words=$(sed '1,/^Subcommands:/d' <<<"$help" | awk '{ print $1 }')
+        words=$(sed '1,/^Subcommands:/d' <<<"$help" | awk '/^  [a-z]/ { print $1 }')
     elif [[ ${path[0]} == lesson ]]; then
         words=$("$program" lesson list 2>/dev/null | awk '/^  [a-z]/ { print $1 }')
     elif [[ $help == *SCENARIO* ]]; then

@@ -22,7 +22,7 @@ function __brokerscope_words
     set -l help (__brokerscope_help)
     set -l commands (contains -i -- Subcommands: $help)
     if test -n "$commands"
-        string replace -r '^  ([a-z]+) +(.*)' '$1\t$2' -- $help[(math $commands + 1)..]
+        string replace -rf '^  ([a-z-]+) +(.*)' '$1\t$2' -- $help[(math $commands + 1)..]
     else if string match -q 'lesson *' -- (__brokerscope_path)
         brokerscope lesson list 2>/dev/null | string match -r -g '^  ([a-z][^ ]*)'
     else if string match -q '*SCENARIO*' -- $help

@@ -12,7 +12,7 @@ help=$($program $path_ --help 2>/dev/null)
 if [[ $PREFIX == -* ]]; then
     found=(${(f)"$(grep '^ *-' <<<$help | grep -oE -e '--[a-z][a-z-]*')"})
 elif [[ $help == *Subcommands:* ]]; then
-    found=(${(f)"$(sed '1,/^Subcommands:/d' <<<$help | awk 'NF { print $1 }')"})
+    found=(${(f)"$(sed '1,/^Subcommands:/d' <<<$help | awk '/^  [a-z]/ { print $1 }')"})
 elif [[ $path_[1] == lesson ]]; then
     found=(${(f)"$($program lesson list 2>/dev/null | awk '/^  [a-z]/ { print $1 }')"})
 elif [[ $help == *SCENARIO* ]]; then

@@ -14,7 +14,8 @@ using namespace Qt::StringLiterals;
 
 const char* const about =
     "The GUI of Brokerscope, a Kafka-compatible message queue in a deterministic "
-    "simulator.\nWithout SCENARIO or FILE, it opens the sandbox.";
+    "simulator.\nWithout SCENARIO or FILE, it opens the sandbox.\n"
+    "Example: brokerscope gui dup-lost-response";
 
 void addOptions(QCommandLineParser& parser) {
     parser.setApplicationDescription(QString::fromUtf8(about));

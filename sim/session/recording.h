@@ -76,7 +76,7 @@ public:
     /// Could real programs take part? What they did answers this very run: no scenario file can say
     /// it, and no other run can be made of it.
     bool was_served() const { return scenario().came.outside != nullptr; }
-    /// Writes it as `serve --record` does. Pre: it was served. Error: a sentence that names the
+    /// Writes it as `serve --trace` does. Pre: it was served. Error: a sentence that names the
     /// file.
     std::expected<void, std::string> save_served(const std::string& path) const;
 

@@ -183,12 +183,14 @@ std::map<std::string, std::set<std::string>> options_in(const std::vector<std::s
     for (const std::string& line : help) {
         const std::size_t at = line.find("--");
         if (!line.starts_with("  -") || at == std::string::npos) continue;
-        const std::size_t end = line.find_first_not_of("abcdefghijklmnopqrstuvwxyz-", at);
-        std::set<std::string>& words = options[line.substr(at, end - at)];
-        const std::size_t open = line.find(":{");
-        if (open == std::string::npos) continue;
-        std::istringstream list(line.substr(open + 2, line.find('}') - open - 2));
-        for (std::string word; std::getline(list, word, ',');) words.insert(word);
+        std::set<std::string> words;
+        if (const std::size_t open = line.find(":{"); open != std::string::npos) {
+            std::istringstream list(line.substr(open + 2, line.find('}') - open - 2));
+            for (std::string word; std::getline(list, word, ',');) words.insert(word);
+        }
+        const std::size_t end = line.find_first_not_of("abcdefghijklmnopqrstuvwxyz-,", at);
+        std::istringstream names(line.substr(at, end - at));
+        for (std::string name; std::getline(names, name, ',');) options[name] = words;
     }
     return options;
 }

@@ -18,7 +18,7 @@ done
 
 # The manual knows every command, the completion too; the schema is the program's.
 export PATH=$prefix/bin:$PATH
-commands=$(brokerscope --help | sed '1,/^Subcommands:/d' | awk '{ print $1 }')
+commands=$(brokerscope --help | sed '1,/^Subcommands:/d' | awk '/^  [a-z]/ { print $1 }')
 manual=$(gzip -dc "$prefix/share/man/man1/brokerscope.1.gz")
 for command in $commands; do
     grep -qxF ".SS ${command//-/\\-}" <<<"$manual" ||

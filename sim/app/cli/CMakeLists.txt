@@ -1,6 +1,6 @@
 brokerscope_library(sim/app/cli
     SOURCES account_file.cpp audit_command.cpp audited_paths.cpp lesson_marks.cpp lesson_options.cpp self_test_command.cpp
-            bench_command.cpp command.cpp command_line.cpp compared_runs.cpp
+            bench_command.cpp command.cpp command_help.cpp command_line.cpp compared_runs.cpp
             control_command.cpp crash_test_command.cpp disk_command.cpp dump_command.cpp
             early_exit.cpp explain_command.cpp export_command.cpp export_picture.cpp gui_command.cpp
             lesson_commands.cpp library_commands.cpp manual_command.cpp output_files.cpp

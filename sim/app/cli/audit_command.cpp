@@ -249,7 +249,7 @@ void add_scan_options(CLI::App& command, AuditFlags& flags) {
 void add_audit(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command = app.add_subcommand(
         "audit",
-        "Find what can go wrong with Kafka settings: in files, a repository or a live cluster");
+        "Find what can go wrong with the Kafka settings of a repository or a live cluster");
     auto flags = std::make_shared<AuditFlags>();
     const auto add_list_option = [&](const std::string& name, std::vector<std::string>& values,
                                      const std::string& help) {
@@ -269,9 +269,7 @@ void add_audit(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--html", flags->html, "Write the report to this file as one HTML page");
     command->add_option("--topic", flags->options.topic, "Audit only this topic");
     add_list_option("--profile", flags->profiles, "The active profiles of the applications");
-    command
-        ->add_option("--define", flags->definitions,
-                     "The value of a placeholder: NAME=VALUE (repeatable)")
+    command->add_option("--define", flags->definitions, "The value of a placeholder (repeatable)")
         ->allow_extra_args(false);
     add_list_option("--ignore", flags->options.ignored, "Treat these keys as not set");
     command->add_option("--client", flags->client, "The library that reads plain client properties")
@@ -292,9 +290,10 @@ void add_audit(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--runs", flags->options.runs, "The number of runs in each search")
         ->check(CLI::Range(1, 1'000'000))
         ->capture_default_str();
-    command->add_option("--jobs", flags->options.workers, "The number of worker processes")
-        ->check(CLI::Range(1, 1024))
-        ->capture_default_str();
+    command
+        ->add_option("--jobs", flags->options.workers,
+                     "The number of worker processes (default: one for each core)")
+        ->check(CLI::Range(1, 1024));
     add_scan_options(*command, *flags);
     command->callback([&common, &exit, flags] {
         exit = flags->initializes ? write_audit_file(common, *flags) : run_audit(common, *flags);

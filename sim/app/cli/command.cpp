@@ -77,8 +77,7 @@ void ScenarioChoice::add_to(CLI::App& command) {
         ->required();
     command.add_option("--seed", seed, "Override the scenario's seed")->check(find_seed_fault, "");
     command.add_option("--variant", variant, "Use this variant of the scenario");
-    command
-        .add_option("--set", sets, "Override one value of the scenario: PATH=VALUE (repeatable)")
+    command.add_option("--set", sets, "Override one value of the scenario (repeatable)")
         ->allow_extra_args(false);
 }
 

@@ -1,13 +1,12 @@
 #include "sim/app/cli/command_line.h"
 
 #include "sim/app/cli/command.h"
+#include "sim/app/cli/command_help.h"
 #include "sim/app/cli/early_exit.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/live/crash_test/trial_worker.h"
 #include "sim/platform/system.h"
 #include "sim/session/version.h"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -58,19 +57,6 @@ std::vector<std::string> take_program(int& argc, char** argv) {
     if (separator == end || std::none_of(argv + 1, separator, is("crash-test"))) return {};
     argc = static_cast<int>(separator - argv);
     return {separator + 1, end};
-}
-
-/// Narrower than CLI11's layout, so that every line fits a terminal.
-std::string top_level_help(const CLI::App* app, const std::string&, CLI::AppFormatMode) {
-    std::string help = fmt::format("{}\nUsage: {} [OPTIONS] SUBCOMMAND\n\nOptions:\n",
-                                   app->get_description(), app->get_name());
-    for (const CLI::Option* option : app->get_options())
-        help +=
-            fmt::format("  {:<13} {}\n", option->get_name(false, true), option->get_description());
-    help += "\nSubcommands:\n";
-    for (const CLI::App* command : app->get_subcommands([](const CLI::App*) { return true; }))
-        help += fmt::format("  {:<10} {}\n", command->get_name(), command->get_description());
-    return help;
 }
 
 /// Prints what CLI11 reports by exception: a usage error, the help or the version.
@@ -124,8 +110,7 @@ int run_command_line(int argc, char** argv) {
         add(app, common, exit);
     add_crash_test(app, common, exit, take_program(argc, argv));
     add_gui(app, common, exit);
-    // Set last: subcommands would inherit it.
-    app.formatter_fn(top_level_help);
+    describe_commands(app);
     // Runs before the subcommand does.
     app.parse_complete_callback([&app] {
         if (!check_output_files(app)) throw CLI::RuntimeError(exit_bad_input);

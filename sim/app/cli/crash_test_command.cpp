@@ -26,7 +26,7 @@ std::vector<std::string> typed_words(const CLI::App& command, const CrashTestFla
     std::vector<std::string> words{"brokerscope", "crash-test"};
     if (!flags.choice.name.empty()) words.push_back(absolute_if_file(flags.choice.name));
     const std::set<std::string> left_out{"--budget", "--junit", "--keep-going",
-                                         "--only",   "--out",   "--skip"};
+                                         "--only",   "--save",  "--skip"};
     for (const CLI::Option* option : command.get_options())
         if (option->nonpositional() && !left_out.contains(option->get_name()))
             for (const std::string& value : option->results()) {

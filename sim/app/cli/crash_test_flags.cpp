@@ -30,8 +30,8 @@ std::string rebased(std::string_view key, const std::string& value, const fs::pa
     if (const std::size_t equals = value.find('=');
         (key == "input" || key == "records") && equals != std::string::npos)
         return value.substr(0, equals + 1) + (folder / value.substr(equals + 1)).generic_string();
-    const bool is_path = key == "cwd" || key == "template" || key == "out" || key == "junit" ||
-                         key == "only" || key == "tls" || key == "users" ||
+    const bool is_path = key == "cwd" || key == "template" || key == "save" || key == "out" ||
+                         key == "junit" || key == "only" || key == "tls" || key == "users" ||
                          (key == "scenario" && fs::exists(folder / value, ignored));
     return is_path && !value.starts_with("{folder}") ? (folder / value).generic_string() : value;
 }
@@ -84,24 +84,25 @@ void CrashTestFlags::add_to(CLI::App& command) {
     command.add_option("--file", file, "A YAML test file, whose keys are these options");
     command.add_flag("--init", initializes, "Write a commented brokerscope.crash.yaml here");
     command.add_option("--run", run, "The program as a shell command");
-    add_list("--service", services, "NAME=COMMAND: another program to test");
-    add_list("--env", environment, "NAME=VALUE, such as BROKERS={bootstrap}");
+    add_list("--service", services, "Another program to test");
+    add_list("--env", environment, "An environment variable, such as BROKERS={bootstrap}");
     command.add_option("--cwd", cwd, "The program's folder (default: a new one for each trial)");
     add_list("--template", templates, "Fill in this file and copy it to {folder}");
     command.add_option("--port", port, "Port of the first broker; implies --jobs 1")
         ->check(CLI::Range(0, 65535));
-    add_list("--proxy", proxies, "NAME=HOST:PORT: inject faults on the way to this dependency");
+    add_list("--proxy", proxies, "Inject faults into the connections to this dependency");
     add_list("--with", hooks.with, "A server that runs during each trial");
     command.add_option("--setup", hooks.setup, "A command that resets state before each trial");
     command.add_option("--ready", hooks.ready, "A command that succeeds once the program is ready");
     command.add_option("--drive", hooks.drive, "A command that calls the program, and retries");
     command.add_option("--teardown", hooks.teardown, "A command that cleans up after each trial");
-    add_list("--input", inputs, "TOPIC=FILE with one value per line");
-    add_list("--records", records, "TOPIC=FILE with one JSON record per line");
-    add_list("--topic", topics, "NAME[:PARTITIONS]: a topic, without a scenario");
+    add_list("--input", inputs, "Input records, with one value per line");
+    add_list("--records", records, "Input records, with one JSON record per line");
+    add_list("--topic", topics, "Create this topic, without a scenario");
     add_list("--at-least-once", at_least_once,
              "A result that must lose nothing: topic:NAME or cmd:COMMAND");
-    add_list("--exactly-once", exactly_once, "A result that must not have duplicates either");
+    add_list("--exactly-once,--effectively-once", exactly_once,
+             "A result that must not have duplicates either");
     add_list("--dead-letters", dead_letters,
              "A topic whose records count as handled in any result");
     command
@@ -116,15 +117,16 @@ void CrashTestFlags::add_to(CLI::App& command) {
     command.add_option("--jobs", jobs, "Trials in parallel (default: enough to use all cores)")
         ->check(CLI::Range(1, 256));
     command.add_flag("--keep-going", keeps_going, "Do not stop at the first failure");
-    add_list("--skip", skips, "FAULT[:STEP]: leave out these trials");
+    add_list("--skip", skips, "Skip these trials");
     command.add_option("--outage", outage, "How long an outage lasts (default: 15s)");
     command.add_option("--start-timeout", start_timeout, "Time to become ready (default: 2min)");
     command.add_option(
         "--settle", settle,
         "Stop a program that has caught up after this much silence (default: 500ms)");
     command.add_option("--patience", patience,
-                       "Give up on one that has not after this much silence (default: 10s)");
-    command.add_option("--out", out,
+                       "Give up on a program that has not caught up after this much silence "
+                       "(default: 10s)");
+    command.add_option("--save,--out", out,
                        "Keep failed trials in this folder (default: a temporary one)");
     command.add_option("--junit", junit, "Write a JUnit XML report to this file");
     command.add_option("--only", only, "Repeat the trial in this trial.json");
@@ -163,7 +165,7 @@ bool CrashTestFlags::read_test_file(CLI::App& command) {
             if (std::ranges::any_of(typed, overrides) || (entry.key == "run" && !program.empty()))
                 continue;
             option.add_result(value);
-            places[{"--" + entry.key, value}] =
+            places[{option.nonpositional() ? option.get_name() : "--" + entry.key, value}] =
                 fmt::format("{}:{}:{}", file, place.line, place.column);
         }
         try {

@@ -346,7 +346,7 @@ std::optional<crash_test::SearchOptions> search_options_of(const CrashTestFlags&
     if (flags.out.empty()) return options;
     fs::create_directories(flags.out, error);
     if (!error && platform::may_write(flags.out)) return options;
-    report_problem(fmt::format("--out {}: cannot write to this folder: {}", flags.out,
+    report_problem(fmt::format("--save {}: cannot write to this folder: {}", flags.out,
                                error ? error.message() : "permission denied"));
     return std::nullopt;
 }

@@ -71,7 +71,7 @@ Interrupted by SIGINT (Ctrl\-C), SIGTERM or SIGHUP.
 .nf
 brokerscope run dup\-lost\-response
 brokerscope explain dup\-lost\-response
-brokerscope trace dup\-lost\-response \-\-follow shop/3
+brokerscope trace dup\-lost\-response \-\-record shop/3
 .fi
 )";
 
@@ -94,7 +94,7 @@ void add_options(const CLI::App& command, std::string& page) {
     for (const CLI::Option* option : command.get_options()) {
         if (option == command.get_help_ptr()) continue;
         const bool positional = option->get_positional();
-        const std::string type = positional ? "" : option->get_type_name();
+        const std::string type = option->get_option_text();
         page += fmt::format(".TP\n\\fB{}\\fR{}\n{}\n",
                             escaped(option->get_name(positional, !positional)),
                             type.empty() ? "" : " \\fI" + escaped(type) + "\\fR",
@@ -107,6 +107,7 @@ void add_commands(const CLI::App& command, const std::string& path, std::string&
     for (const CLI::App* one : command.get_subcommands([](const CLI::App*) { return true; })) {
         const std::string name = path + one->get_name();
         page += fmt::format(".SS {}\n{}\n", escaped(name), escaped(one->get_description()));
+        page += fmt::format(".PP\n.nf\n{}.fi\n", escaped(one->get_footer()));
         add_options(*one, page);
         add_commands(*one, name + " ", page);
     }

@@ -24,11 +24,11 @@ namespace {
 namespace fs = std::filesystem;
 
 bool is_output_option(std::string_view command, std::string_view option) {
-    // Elsewhere FILE is an input, and --record names a Kafka record.
+    // Elsewhere FILE is an input.
     if (option == "FILE") return command == "new";
     if (option == "--sarif" || option == "--write-baseline" || option == "--snapshot")
         return command == "audit";
-    if (option == "--record") return command == "serve";
+    if (option == "--save") return command == "crash-test";
     return option == "--out" || option == "--trace" || option == "--junit" || option == "--html" ||
            option == "--account" || option == "--ready-file" || option == "--control";
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The file of `serve --record`. Until the recording is complete, a journal survives SIGKILL in its
+// The file of `serve --trace`. Until the recording is complete, a journal survives SIGKILL in its
 // place, or next to it if the file already has contents.
 
 #include "sim/app/cli/command.h"

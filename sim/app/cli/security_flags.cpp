@@ -61,8 +61,9 @@ void SecurityFlags::add_to(CLI::App& command) {
                     "Require TLS, with the certificates in this folder; missing ones are created")
         ->check(is_given);
     add_list("--client-cert", clients, "Require client certificates, and create one for this name");
-    add_list("--user", users, "NAME:PASSWORD: require SASL, with PLAIN or SCRAM");
-    command.add_option("--users", users_file, "The same, from a file with one user per line")
+    add_list("--user", users, "Require SASL, with PLAIN or SCRAM, and add this user");
+    command
+        .add_option("--users", users_file, "The same as --user, from a file with one user per line")
         ->check(is_given);
     command.add_flag("--acls", has_acls, "Enforce ACLs");
     add_list("--super-user", super_users, "A user to whom ACLs do not apply");

@@ -172,13 +172,13 @@ std::expected<void, std::string> check_recording(const ServeFlags& options) {
     if (options.record.empty()) return {};
     if (!options.cluster.data.empty())
         return std::unexpected(
-            "--data cannot be combined with --record: a recording replays from empty disks, and "
+            "--data cannot be combined with --trace: a recording replays from empty disks, and "
             "the folder keeps changing. Use one of them.");
     // What is there and can be written is not tried: a pipe would end by it.
     std::error_code none;
     if (!platform::may_write(options.record) || std::filesystem::is_directory(options.record, none))
         if (WholeFile trial(options.record); !trial.is_good())
-            return std::unexpected("--record: " + trial.finish().error());
+            return std::unexpected("--trace: " + trial.finish().error());
     return {};
 }
 
@@ -287,10 +287,10 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--history", options->history,
                         "Records to check in full before only counting, or all (default: 250000; "
                         "all with `expect`)");
-    command->add_option("--record", options->record,
+    command->add_option("--trace,--record", options->record,
                         "Save the run to this trace file, for replay, explain and the GUI");
     command->add_option("--control", options->control,
-                        "Accept control commands on this Unix socket (see guides/real-clients.md "
+                        "Accept control commands on this Unix socket (see reference/control.md "
                         "in `brokerscope manual --folder`)");
     command->add_flag(
         "--control-stdio", options->controls_by_stdio,

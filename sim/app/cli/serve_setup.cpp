@@ -395,9 +395,7 @@ private:
 void ClusterFlags::add_to(CLI::App& command) {
     choice.add_to(command);
     command.get_option("SCENARIO")->required(false);
-    command
-        .add_option("--override", overrides,
-                    "NAME=VALUE: a broker setting, such as listeners (repeatable)")
+    command.add_option("--override", overrides, "A broker setting, such as listeners (repeatable)")
         ->allow_extra_args(false);
     command.add_option(
         "--port", ports.port,

@@ -68,9 +68,10 @@ void add_shrink(CLI::App& app, const Common& common, int& exit) {
                         "The check or invariant that the result must still trigger");
     command->add_option("--out", options->out,
                         "Write the minimized scenario to this file (default: stdout)");
-    command->add_option("--jobs", options->jobs, "The number of worker processes")
-        ->check(CLI::Range(1, 1024))
-        ->capture_default_str();
+    command
+        ->add_option("--jobs", options->jobs,
+                     "The number of worker processes (default: one for each core)")
+        ->check(CLI::Range(1, 1024));
     command->callback([&common, &exit, options] { exit = shrink(common, *options); });
 }
 

@@ -314,12 +314,12 @@ void add_sweep(CLI::App& app, const Common& common, int& exit) {
     command->add_option("SCENARIO", options->selection.names,
                         "Library scenario IDs, files or directories");
     command->add_option("--seeds", options->seeds,
-                        "The range of seeds: FIRST..LAST (default: 1..100, more with --faults)");
+                        "The range of seeds (default: 1..100, more with --faults)");
     command->add_option("--variant", options->selection.variant,
                         "Use this variant of the scenario");
     command
         ->add_option("--set", options->selection.sets,
-                     "Override one value of the scenario: PATH=VALUE (repeatable)")
+                     "Override one value of the scenario (repeatable)")
         ->allow_extra_args(false);
     command
         ->add_flag("--all-variants", options->selection.all_variants,
@@ -339,11 +339,12 @@ void add_sweep(CLI::App& app, const Common& common, int& exit) {
                         "Print this seed's random scenario, or its added faults, and exit");
     command->add_option("--save", options->save,
                         "Save failing scenarios in this directory (with --random or --faults)");
-    command->add_option("--jobs", options->jobs, "The number of worker processes")
-        ->check(CLI::Range(1, 1024))
-        ->capture_default_str();
+    command
+        ->add_option("--jobs", options->jobs,
+                     "The number of worker processes (default: one for each core)")
+        ->check(CLI::Range(1, 1024));
     command->add_option("--shard", options->shard,
-                        "Run only shard I of N: I/N (automatic under mpirun and srun)");
+                        "Run only shard I of N (automatic under mpirun and srun)");
     command->add_option("--out", options->out,
                         "Save the result to this file, and resume from it if it exists");
     command->add_option("--junit", options->junit, "Write a JUnit XML report to this file");

@@ -180,8 +180,8 @@ void add_trace(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--node", options->nodes, "Print only events on this node (repeatable)")
         ->allow_extra_args(false);
     command->add_option("--from", options->from, "Start at this virtual time");
-    command->add_option("--to", options->to, "Stop before this virtual time");
-    command->add_option("--follow", options->follow,
+    command->add_option("--until,--to", options->to, "Stop before this virtual time");
+    command->add_option("--record,--follow", options->follow,
                         "Print only the events of one record, such as shop/3");
     command->add_flag("--fields", options->fields,
                       "Print each event's fields instead of a sentence");
@@ -192,7 +192,7 @@ void add_replay(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
         app.add_subcommand("replay", "Rerun a saved trace and verify that it matches");
     auto path = std::make_shared<std::string>();
-    command->add_option("FILE", *path, "A trace file from run --trace or serve --record")
+    command->add_option("FILE", *path, "A trace file from run --trace or serve --trace")
         ->required();
     command->callback([&common, &exit, path] { exit = replay(common, *path); });
 }

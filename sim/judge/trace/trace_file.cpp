@@ -353,7 +353,7 @@ bool FileReader::take(BlockType type, core::BytesView content) {
 
 std::expected<LoadedTrace, std::string> FileReader::read() {
     if (file_.size() < magic.size() || core::as_text(file_.first(magic.size())) != magic)
-        return std::unexpected("not a trace file. Create one with run --trace or serve --record.");
+        return std::unexpected("not a trace file. Create one with run --trace or serve --trace.");
     at_ = magic.size();
     core::BytesView content;
     const auto first = next_block(content);
