@@ -1,6 +1,6 @@
 #pragma once
 // The table of Kafka's APIs. ApiKey, its names, the supported versions, the ApiVersions responses,
-// for_each_message and docs/appendix/apis.md are all derived from it.
+// for_each_message and docs/reference/apis.md are all derived from it.
 //
 //   API(key, enumerator, Name, min version, max version, first flexible version,
 //       first version throttled by the client, listeners)

@@ -29,11 +29,12 @@ foreach(peer kcat librdkafka python-kafka confluent-kafka aiokafka java java-kip
                          LABELS sweep TIMEOUT 1800 SKIP_RETURN_CODE 77 FIXTURES_REQUIRED clients)
 endforeach()
 
-# The programs of docs/guides/real-clients.md.
-add_test(NAME compat.clients.page
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/page.py $<TARGET_FILE:brokerscope>
-            ${PROJECT_SOURCE_DIR}/docs/guides/real-clients.md)
-set_tests_properties(compat.clients.page PROPERTIES LABELS "compat;waits" TIMEOUT 300 SKIP_RETURN_CODE 77)
+# The programs in the manual.
+set(page_test ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/page.py $<TARGET_FILE:brokerscope>)
+add_test(NAME compat.clients.page COMMAND ${page_test} ${PROJECT_SOURCE_DIR}/docs/guides/real-clients.md)
+add_test(NAME compat.clients.control_page COMMAND ${page_test} ${PROJECT_SOURCE_DIR}/docs/reference/control.md)
+set_tests_properties(compat.clients.page compat.clients.control_page PROPERTIES
+                     LABELS "compat;waits" TIMEOUT 300 SKIP_RETURN_CODE 77)
 
 # `ctest -L sweep`: ten minutes of programs that come and go. `ctest -L bench`: against librdkafka's mock.
 add_test(NAME compat.clients.soak

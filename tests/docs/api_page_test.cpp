@@ -1,4 +1,4 @@
-// The table in docs/appendix/apis.md is generated from core/base/kafka_apis.h.
+// The table in docs/reference/apis.md is generated from core/base/kafka_apis.h.
 // BROKERSCOPE_REWRITE=1 updates the page.
 
 #include "core/protocol/api.h"
@@ -36,7 +36,7 @@ std::string table_rows() {
 }
 
 TEST(Docs, the_api_page_lists_the_api_table) {
-    const std::string path = source_path("docs/appendix/apis.md");
+    const std::string path = source_path("docs/reference/apis.md");
     std::ostringstream content;
     content << std::ifstream(path).rdbuf();
     std::string page = content.str();

@@ -298,13 +298,13 @@ TEST(Tidy, every_setting_is_read_by_somebody) {
 TEST(Tidy, every_event_is_documented) {
     std::set<std::string> documented;
     static const std::regex row(R"(\| `([a-z.]+)` \|.*)");
-    for (const std::string& line : read_file("docs/appendix/events.md").lines) {
+    for (const std::string& line : read_file("docs/reference/events.md").lines) {
         std::smatch match;
         if (std::regex_match(line, match, row)) documented.insert(match[1]);
     }
     for (const std::string_view kind : core::trace::kind_names)
         EXPECT_TRUE(documented.contains(std::string(kind)))
-            << kind << " is not in docs/appendix/events.md";
+            << kind << " is not in docs/reference/events.md";
 }
 
 }  // namespace

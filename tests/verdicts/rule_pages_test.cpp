@@ -29,7 +29,7 @@ void expect_page(const std::string& path, const std::string& wanted) {
 
 TEST(RulePages, list_the_requirements_of_each_check_and_guarantee) {
     using Needs = GuaranteeRequirement::Needs;
-    const std::string path = source_path("docs/appendix/guarantee-requirements.md");
+    const std::string path = source_path("docs/reference/guarantee-requirements.md");
     std::string page = read_page(path);
     page.erase(page.find("\n## "));
     const auto add = [&](std::string_view name, const std::vector<Check>& checks,
@@ -72,7 +72,7 @@ std::string facts_of(const GuaranteeException& row) {
 
 /// The paragraphs after each generated list are written by hand.
 TEST(RulePages, list_every_exception_with_its_scope_and_source) {
-    const std::string path = source_path("docs/appendix/guarantee-exceptions.md");
+    const std::string path = source_path("docs/reference/guarantee-exceptions.md");
     const std::string old = read_page(path);
     std::string page = old.substr(0, old.find("\n## "));
     for (const GuaranteeException& row : guarantee_exceptions()) {

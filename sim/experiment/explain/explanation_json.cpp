@@ -1,4 +1,4 @@
-// An explanation as JSON. docs/appendix/json-keys.md describes the keys.
+// An explanation as JSON. docs/reference/json.md describes the keys.
 
 #include "sim/experiment/explain/explanation.h"
 

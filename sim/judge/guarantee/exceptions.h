@@ -1,6 +1,6 @@
 #pragma once
 // The table of exceptions: events that no setting rules out, and after which Kafka allows certain
-// violations. docs/appendix/guarantee-exceptions.md has a section for each row, generated in part.
+// violations. docs/reference/guarantee-exceptions.md has a section for each row, generated in part.
 
 #include "sim/judge/guarantee/check_set.h"
 

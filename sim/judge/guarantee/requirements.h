@@ -1,6 +1,6 @@
 #pragma once
 // The table of requirements: what the settings of a producer, a topic and a group must be for a
-// check to be guaranteed. docs/appendix/guarantee-requirements.md is generated from it.
+// check to be guaranteed. docs/reference/guarantee-requirements.md is generated from it.
 
 #include "sim/judge/guarantee/check_set.h"
 #include "sim/judge/guarantee/terms.h"

@@ -1,6 +1,6 @@
 #pragma once
 // Which messages carried a record to a broker: the requests that held its batch, and the answers to
-// them. The joins `requested` and `replied` of docs/appendix/events.md, read from their far ends.
+// them. The joins `requested` and `replied` of docs/reference/events.md, read from their far ends.
 
 #include "sim/judge/trace/trace_index.h"
 #include "sim/judge/trace/trace_store.h"

@@ -2,7 +2,7 @@
 // What the causes of a trace do not say: the joins that lead from a record to its batch, to the
 // request, to the append, to the replicas, to the high watermark, to the answer and to the poll.
 //
-// Built in one pass over a reader. The rules are the table "Joins" of docs/appendix/events.md. A
+// Built in one pass over a reader. The rules are the table "Joins" of docs/reference/events.md. A
 // join is an edge from an earlier entry to a later one, by places.
 
 #include "core/trace/events.h"

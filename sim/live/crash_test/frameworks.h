@@ -1,5 +1,5 @@
 #pragma once
-// Fixes in the terms of the framework that a program uses. docs/appendix/crash-test.md has the
+// Fixes in the terms of the framework that a program uses. docs/guides/crash-test.md has the
 // sources.
 
 #include "sim/live/crash_test/outcome.h"

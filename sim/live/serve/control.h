@@ -1,6 +1,6 @@
 #pragma once
 // What programs that steer a server may ask for: one JSON object a line, each answered by one line.
-// docs/guides/real-clients.md describes the commands.
+// docs/reference/control.md describes the commands.
 
 #include "sim/platform/control_channel.h"
 #include "sim/run/acts_from_outside.h"

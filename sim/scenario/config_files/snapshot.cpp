@@ -1,4 +1,4 @@
-// The settings of a live cluster, as `audit --snapshot` saves them (docs/appendix/json-keys.md).
+// The settings of a live cluster, as `audit --snapshot` saves them (docs/reference/json.md).
 #include "sim/scenario/config_files/reading.h"
 #include "sim/scenario/config_files/text.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 // Turns many files into units that can be audited, with each platform's own precedence and defaults
-// (docs/appendix/audited-files.md). Units never override each other.
+// (docs/reference/audited-files.md). Units never override each other.
 
 #include "sim/scenario/config_files/config_file.h"
 

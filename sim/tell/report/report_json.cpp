@@ -1,4 +1,4 @@
-// The JSON of `brokerscope run` (docs/reference/command-line.md shows one). Key order is the order
+// The JSON of `brokerscope run` (docs/reference/json.md shows one). Key order is the order
 // of this file.
 
 #include "sim/tell/report/account_text.h"

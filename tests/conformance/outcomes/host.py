@@ -15,7 +15,7 @@ from typing import Any
 
 from rig.clusters import ClusterError
 
-Event = dict[str, Any]  # `kind`, `node` and other fields, named as in docs/appendix/events.md
+Event = dict[str, Any]  # `kind`, `node` and other fields, named as in docs/reference/events.md
 
 JVM_OPTIONS = [
     "-XX:TieredStopAtLevel=1",

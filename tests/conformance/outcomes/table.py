@@ -10,7 +10,7 @@ from pathlib import Path
 
 from .agreement import Agreement, Grade
 
-PAGE = Path(__file__).resolve().parents[3] / "docs/appendix/confirmed-scenarios.md"
+PAGE = Path(__file__).resolve().parents[3] / "docs/reference/confirmed-scenarios.md"
 LIBRARY = PAGE.parents[2] / "scenarios/confirmed.txt"
 START = "<!-- From here on, `./dev conformance outcomes --update-docs` writes this page. -->\n"
 CONFIRMED = "confirmed"

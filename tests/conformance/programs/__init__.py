@@ -14,7 +14,7 @@ from .isolated import BROKERSCOPE, KAFKA, NO_CLUSTER, SUITES, Job, log_of, run_i
 from .suite import HERE, PASS, ROOT, Suite
 
 RECORDED = HERE / "recorded"
-PAGE = ROOT / "docs/appendix/differing-responses.md"
+PAGE = ROOT / "docs/reference/differing-responses.md"
 SECTION = "## Programs that work only on Kafka"
 DEFINITIONS = "configs"
 

@@ -13,7 +13,7 @@ from typing import Any
 from .session import Case
 
 DEFAULT = "<default>"
-PAGE = Path(__file__).resolve().parents[3] / "docs/appendix/differing-responses.md"
+PAGE = Path(__file__).resolve().parents[3] / "docs/reference/differing-responses.md"
 SECTION = "## Responses that differ from Kafka's"
 
 

@@ -1,5 +1,5 @@
 // The configuration tables against the definitions that `./dev conformance programs` has stored
-// from Kafka's jars. docs/appendix/differing-responses.md must list exactly the differences.
+// from Kafka's jars. docs/reference/differing-responses.md must list exactly the differences.
 
 #include "core/config/config_table.h"
 #include "tests/support/paths.h"
@@ -112,7 +112,7 @@ std::map<std::string, std::string> differences(const Definitions& kafka, const D
 /// Patterns from the rows "| `setting`, `setting` | `aspect` | reason |".
 std::vector<std::string> listed_differences() {
     std::vector<std::string> patterns;
-    std::ifstream page(source_path("docs/appendix/differing-responses.md"));
+    std::ifstream page(source_path("docs/reference/differing-responses.md"));
     bool is_in_section = false;
     for (std::string line; std::getline(page, line);) {
         if (line.starts_with("## "))

@@ -1,4 +1,4 @@
-// docs/appendix/events.md against the code: its table of events has each kind with its fields, in
+// docs/reference/events.md against the code: its table of events has each kind with its fields, in
 // order.
 
 #include "sim/judge/trace/packed_event.h"
@@ -18,7 +18,7 @@ namespace brokerscope::sim {
 namespace {
 
 std::vector<std::string> lines_of_the_page() {
-    std::ifstream page(source_path("docs/appendix/events.md"));
+    std::ifstream page(source_path("docs/reference/events.md"));
     std::vector<std::string> lines;
     for (std::string line; std::getline(page, line);) lines.push_back(line);
     return lines;
