@@ -10,6 +10,7 @@ browser_test(files web files_test.mjs)
 browser_test(documents web documents_test.mjs)
 browser_test(class web class_test.mjs)
 browser_test(offline web offline_test.mjs)
+browser_test(manual web manual_test.mjs)
 browser_test(lessons web lessons_test.mjs)
 browser_test(lessons.all sweep lessons_test.mjs all)
 # The engine is compiled by clang, so this also checks that one seed gives one hash under every compiler.

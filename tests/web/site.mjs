@@ -79,7 +79,8 @@ export async function startSite(...args) {
   async function visit(address, options, use) {
     const context = await browser.newContext({ serviceWorkers: 'block', ...options })
     const problems = []
-    const home = address.startsWith('http') && !address.startsWith(url) ? new URL('/', address).href : url
+    const isElsewhere = /^(http|file)/.test(address) && !address.startsWith(url)
+    const home = isElsewhere ? new URL('/', address).href : url
     context.on('weberror', error => problems.push(String(error.error())))
     context.on('request', request => {
       // The browser asks the site's own server for this by itself.
