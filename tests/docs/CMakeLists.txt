@@ -1,3 +1,3 @@
-brokerscope_test(docs SOURCES api_page_test.cpp docs_test.cpp links_test.cpp
+brokerscope_test(docs SOURCES api_page_test.cpp commands_page_test.cpp docs_test.cpp links_test.cpp
                  DEPENDS core/protocol core/base LABEL story)
 add_dependencies(test_docs brokerscope)

@@ -46,6 +46,8 @@ std::vector<Example> examples_of(const fs::path& page) {
     std::erase_if(examples, [](const Example& example) {
         return !example.command.starts_with("brokerscope ") &&
                !example.command.starts_with("echo ") && !example.command.starts_with("mkdir ") &&
+               !example.command.starts_with("sed -i.old ") &&
+               !example.command.contains("; brokerscope ") &&
                !example.command.starts_with("cp \"$(brokerscope manual --folder)");
     });
     return examples;

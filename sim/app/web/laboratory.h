@@ -1,6 +1,6 @@
 #pragma once
-// The engine of the web app: one JSON request in, one JSON reply out (docs/guides/gui.md lists
-// them). It knows nothing about browsers, so it also compiles, and is tested, natively.
+// The engine of the web app: one JSON request in, one JSON reply out (docs/design/front-ends.md
+// lists them). It knows nothing about browsers, so it also compiles, and is tested, natively.
 
 #include <functional>
 #include <memory>

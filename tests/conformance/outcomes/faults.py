@@ -1,4 +1,4 @@
-"""Fires and ends a scenario's faults, by the rules of docs/reference/scenario-format.md."""
+"""Fires and ends a scenario's faults, by the rules of docs/reference/faults.md."""
 
 from __future__ import annotations
 
