@@ -131,7 +131,7 @@ lesson:
       acts: {allow: [crash], on: [broker-1, broker-2, broker-3], at.most: 2}
       hints:
         - {en: "After one crash, how many replicas are in sync?", zh: 一个 Broker 宕机后，还有几个同步副本？}
-        - {en: "Crash two brokers, and keep them down for 60 s.", zh: 让两个 Broker 宕机，并且持续 60 秒。}
+        - {en: "Crash one broker. Then go back on the timeline, and crash a second one.", zh: 先让一个 Broker 宕机，再回到时间轴上的那一刻，让第二个也宕机。}
       solution:
         - {at: 1.7s, do: {crash: broker-2}, for: 60s}
         - {at: 1.7s, do: {crash: broker-3}, for: 60s}
