@@ -267,12 +267,26 @@ TEST_F(CommandLine, set_variant_and_seed_change_the_run) {
 
 TEST_F(CommandLine, serve_refuses_before_it_begins_what_would_fail_in_the_end) {
     for (const std::string option :
-         {"--record nowhere/run.trace", "--record .", "--port 65535", "--advertise host:9092"}) {
+         {"--trace nowhere/run.trace", "--trace .", "--port 65535", "--advertise host:9092"}) {
         const Output refused = run("serve --for 10ms " + option);
         EXPECT_EQ(refused.exit, 2) << option;
         EXPECT_TRUE(refused.text.starts_with("brokerscope: " + option.substr(0, 6)))
             << refused.text;
     }
+}
+
+TEST_F(CommandLine, both_spellings_of_an_option_do_the_same) {
+    const Output life = run("trace dup-lost-response --record shop/3 --until 100ms");
+    EXPECT_GT(life.lines.size(), 5U);
+    EXPECT_EQ(life.text, run("trace dup-lost-response --follow shop/3 --to 100ms").text);
+    for (const std::string option : {"--trace", "--record"}) {
+        const std::string file = option.substr(2) + ".trace";
+        EXPECT_EQ(run("serve --for 10ms " + option + " " + file).exit, 0);
+        EXPECT_EQ(run("replay " + file).exit, 0) << option;
+    }
+    for (const std::string option : {"--exactly-once", "--effectively-once"})
+        EXPECT_NE(run("crash-test " + option + " nonsense -- true").text.find("--exactly-once"),
+                  std::string::npos);
 }
 
 TEST_F(CommandLine, interruption_prints_what_was_done) {
