@@ -281,7 +281,8 @@ TEST_F(CommandLine, both_spellings_of_an_option_do_the_same) {
     EXPECT_EQ(life.text, run("trace dup-lost-response --follow shop/3 --to 100ms").text);
     for (const std::string option : {"--trace", "--record"}) {
         const std::string file = option.substr(2) + ".trace";
-        EXPECT_EQ(run("serve --for 10ms " + option + " " + file).exit, 0);
+        EXPECT_EQ(
+            run(std::string("serve --for 10ms ").append(option).append(" ").append(file)).exit, 0);
         EXPECT_EQ(run("replay " + file).exit, 0) << option;
     }
     for (const std::string option : {"--exactly-once", "--effectively-once"})

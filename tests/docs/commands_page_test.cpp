@@ -31,6 +31,7 @@ std::string sections_of(const std::string& command) {
     const std::string examples_heading = "\nExamples:\n";
     const std::size_t examples_at = help.text.find(examples_heading);
     EXPECT_NE(examples_at, std::string::npos) << command;
+    const std::string prefix = command.empty() ? "" : command + " ";
     std::string examples;
     std::string subcommands;
     bool lists_subcommands = false;
@@ -42,8 +43,7 @@ std::string sections_of(const std::string& command) {
         } else if (lists_subcommands && line.starts_with("  ") && line[2] != ' ') {
             const std::string name = line.substr(2, line.find(' ', 2) - 2);
             // The GUI answers --help itself, and not every build has it.
-            if (name != "gui")
-                subcommands += sections_of(command.empty() ? name : command + " " + name);
+            if (name != "gui") subcommands += sections_of(prefix + name);
         }
     }
     EXPECT_THAT(examples, testing::HasSubstr("$ brokerscope " + command));

@@ -209,30 +209,35 @@ private:
     /// the names of the first, which count as safe so that no finding rests on a guess.
     std::set<std::string> use_code(ConfigFile& file) const {
         std::set<std::string> open;
-        const auto applies = [&](const Assignment& one) {
-            return one.role != ConfigRole::topic && client_of(file, one.role);
+        const auto settings_for = [&](const Assignment& one) -> Settings* {
+            if (one.role == ConfigRole::topic) return nullptr;
+            auto& client = client_of(file, one.role);
+            return client ? &client->settings : nullptr;
         };
         for (const Assignment& one : application_.assignments) {
-            if (!applies(one) || one.is_unsafe()) continue;
+            Settings* settings = settings_for(one);
+            if (settings == nullptr || one.is_unsafe()) continue;
             Setting setting = one.setting;
             setting.value = one.safe_value;
             // Other settings may rule out idempotence, and acks alone decides about loss.
             if (one.is_literal() || setting.name != "enable.idempotence")
-                put(client_of(file, one.role).value().settings, std::move(setting));
+                put(*settings, std::move(setting));
             open.insert(one.setting.name);
         }
         if (stated() != nullptr) use_settings(file, *stated());
         for (const Assignment& one : application_.assignments | std::views::reverse) {
-            if (!applies(one) || !one.is_unsafe()) continue;
-            put(client_of(file, one.role).value().settings, one.setting);
+            Settings* settings = settings_for(one);
+            if (settings == nullptr || !one.is_unsafe()) continue;
+            put(*settings, one.setting);
             file.safe_code[one.setting.name] = one.safe_code;
         }
         // They are of different producers, because no client accepts them together.
-        if (const Setting* acks =
-                file.producer ? find_setting(file.producer->settings, "acks") : nullptr;
+        if (!file.producer) return open;
+        Settings& producer = file.producer->settings;
+        if (const Setting* acks = find_setting(producer, "acks");
             acks != nullptr && is_one_of(acks->value, {"0", "1"}))
             for (const char* name : {"enable.idempotence", "transactional.id"})
-                extract(file.producer->settings, name);
+                extract(producer, name);
         return open;
     }
 
