@@ -14,7 +14,7 @@ foreach(library sim_app_web sim_experiment_audit sim_experiment_explain sim_expe
         sim_experiment_generate sim_experiment_remedy sim_experiment_rerun sim_experiment_sweep
         sim_session sim_session_inspect sim_teach_actions sim_teach_lesson_challenge
         sim_teach_lesson_model sim_teach_lesson_play sim_teach_playback sim_teach_problems
-        sim_teach_document sim_teach_search sim_teach_viewer
+        sim_teach_document sim_teach_search sim_teach_viewer sim_scenario_config_files sim_scenario_units
         sim_teach_sandbox_model sim_teach_sandbox_screen sim_tell_export sim_tell_report sim_tell_scene)
     target_compile_options(${library} PRIVATE -Oz)
 endforeach()

@@ -14,24 +14,24 @@ interface Waiting {
   reject(error: Error): void
 }
 
-/** The large files are stored compressed, because a plain web server does not compress. */
-async function download(name: string): Promise<Blob> {
+/**
+ * The large files are stored compressed, because a plain web server does not compress. Zstandard
+ * makes them a quarter smaller than the formats that browsers decompress.
+ */
+async function download(name: string): Promise<ReturnType<typeof decompress>> {
   // Over plain HTTP there is no service worker to ask for a republished course. The engine must
   // stay as old as the scripts that the browser has cached.
-  const response = await fetch(name, { cache: name === 'course.bin' ? 'no-cache' : 'default' })
+  const response = await fetch(name, { cache: name === 'lessons.bin' ? 'no-cache' : 'default' })
   if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`)
-  return response.blob()
+  return decompress(new Uint8Array(await response.arrayBuffer()))
 }
 
-/** Zstandard makes the engine a quarter smaller than the formats that browsers decompress. */
 async function downloadEngine(): Promise<WebAssembly.Module> {
-  const packed = await (await download('engine.bin')).arrayBuffer()
-  return WebAssembly.compile(decompress(new Uint8Array(packed)))
+  return WebAssembly.compile(await download('engine.bin'))
 }
 
 async function downloadCourse(): Promise<Record<string, string>> {
-  const packed = (await download('course.bin')).stream()
-  return new Response(packed.pipeThrough(new DecompressionStream('deflate'))).json()
+  return new Response(await download('lessons.bin')).json()
 }
 
 export class Remote {

@@ -3,4 +3,4 @@ brokerscope_library(sim/teach/lesson/publish
             stage_picture.cpp
     DEPENDS sim/teach/lesson/play sim/teach/lesson/model sim/tell/export sim/tell/scene sim/tell/stage sim/judge/trace
             sim/session sim/scenario core/base
-    LIBRARIES fmt::fmt ZLIB::ZLIB)
+    LIBRARIES fmt::fmt ZLIB::ZLIB zstd)

@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 #include <zlib.h>
+#include <zstd.h>
 #include <nlohmann/json.hpp>
 
 #include <cstdlib>
@@ -21,13 +22,12 @@ namespace brokerscope::sim::lesson {
 
 namespace {
 
-std::string deflated(const std::string& text) {
-    uLongf size = compressBound(static_cast<uLong>(text.size()));
-    std::string packed(size, '\0');
-    const int result =
-        compress2(reinterpret_cast<Bytef*>(packed.data()), &size,
-                  reinterpret_cast<const Bytef*>(text.data()), static_cast<uLong>(text.size()), 9);
-    ASSERT(result == Z_OK);
+std::string compressed(const std::string& text) {
+    constexpr int level = 19;  // the course counts toward the page's first load
+    std::string packed(ZSTD_compressBound(text.size()), '\0');
+    const std::size_t size =
+        ZSTD_compress(packed.data(), packed.size(), text.data(), text.size(), level);
+    ASSERT(ZSTD_isError(size) == 0);
     packed.resize(size);
     return packed;
 }
@@ -107,7 +107,7 @@ std::map<std::string, std::string> course_files(const Library& library, Site& si
             bundle[fmt::format("course/{}.yaml", own.size())] = published_text(lesson->path);
     }
     files[home_of("zh")] = forwarding_page("zh", "course");
-    files["course.bin"] = deflated(text_of(bundle));
+    files["lessons.bin"] = compressed(text_of(bundle));
     return files;
 }
 

@@ -3,7 +3,7 @@
 // and the library with a teacher's lessons in one compressed file.
 //
 //   DIR/index.html, engine.bin, …   the app, copied
-//   DIR/course.bin                  {"library/GROUP/ID.yaml": TEXT, "course/course.yaml": TEXT, …}
+//   DIR/lessons.bin                 {"library/GROUP/ID.yaml": TEXT, "course/course.yaml": TEXT, …}
 //   DIR/ID.html, ID.zh.html         the addresses of recorded pages, which forward to the app
 
 #include "sim/teach/lesson/publish/site.h"
