@@ -100,6 +100,14 @@ TEST_F(LessonFiles, marks_grades_the_choice_and_not_the_claim) {
     EXPECT_THAT(marks.text, HasSubstr("calls right, but your lessons do not: 1"));
 }
 
+TEST_F(LessonFiles, marks_flags_the_answers_to_a_lesson_that_it_does_not_have) {
+    write("a.json", R"({"version": 1, "lessons": {"other": {"finished": false, "step": 0,
+                        "steps": [{"told": true, "chosen": [0], "right": true}]}}})");
+    EXPECT_THAT(run("lesson marks a.json").text,
+                testing::AllOf(HasSubstr(" 1 of "), HasSubstr("count unchecked")));
+    EXPECT_THAT(run("lesson marks --track class a.json").text, HasSubstr(" 0 of 20 "));
+}
+
 TEST_F(LessonFiles, marks_rejects_a_duration_that_no_screen_offers) {
     EXPECT_THAT(run("lesson marks " + input_file("class/quorum-without-controllers.json")).text,
                 HasSubstr(" 0 of 10"));

@@ -63,12 +63,18 @@ std::string results_of(const Lesson& lesson, const std::vector<Choice>& choices)
 
 bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnProgress& go_on) {
     std::map<std::string, std::vector<Choice>> by_lesson;
+    // Without their lesson, they count as the file says, as they did in releases that checked none.
+    std::vector<std::size_t> unchecked(marks.size());
     for (std::size_t mark = 0; mark < marks.size(); ++mark)
         for (auto& [id, done] : marks[mark].answers.lessons)
             for (std::size_t step = 0; step < done.steps.size() && !id.contains('@'); ++step)
                 if (StepRecord& record = done.steps[step];
-                    record.right || !answer_text(record).empty())
-                    by_lesson[id].push_back({mark, step, &record});
+                    record.right || !answer_text(record).empty()) {
+                    if (library.find(id) == nullptr)
+                        ++unchecked[mark];
+                    else
+                        by_lesson[id].push_back({mark, step, &record});
+                }
     const std::vector work(by_lesson.begin(), by_lesson.end());
     std::vector<std::size_t> unconfirmed(marks.size());
     const auto use = [&](const std::vector<Choice>& choices, const std::string& results) {
@@ -86,8 +92,8 @@ bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnPro
     do_apart(
         work.size(), workers_of_this_machine(),
         [&](std::uint64_t piece) {
-            const Lesson* lesson = library.find(work[piece].first);
-            return lesson != nullptr && !lesson->lab ? results_of(*lesson, work[piece].second) : "";
+            const Lesson& lesson = *library.find(work[piece].first);
+            return lesson.lab ? "" : results_of(lesson, work[piece].second);
         },
         [&](const PieceDone* done) {
             if (done != nullptr) {
@@ -101,6 +107,10 @@ bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnPro
         if (unconfirmed[i] > 0)
             marks[i].add_problem(fmt::format(
                 "answers that the file calls right, but your lessons do not: {}", unconfirmed[i]));
+        if (unchecked[i] > 0)
+            marks[i].add_problem(fmt::format(
+                "answers that count unchecked, because --course does not have their lesson: {}",
+                unchecked[i]));
     }
     return finished == work.size();
 }
