@@ -147,11 +147,11 @@ await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed
 
   'a phone shows one of two compared runs at a time': () =>
     site.visit('#lesson=a-broker-fails&step=5', phone, async page => {
-      await described(page, 'button:left-run', /selected/)
-      assert.equal(await page.locator('[data-entity="node:shop"]').count(), 1)
-      await press(page, 'button:right-run')
       await described(page, 'button:right-run', /selected/)
+      assert.equal(await page.locator('[data-entity="node:shop"]').count(), 1)
       await shoot(page, 'phone-right-run')
+      await press(page, 'button:left-run')
+      await described(page, 'button:left-run', /selected/)
     }),
 
   'a layer is switched on the stage': () =>

@@ -68,7 +68,7 @@ void RunScreen::compare_with(const RecordingPtr& recording, std::string first, s
     titles_ = {std::move(first), std::move(second)};
     if (beside_ != nullptr && beside_->shared() == recording) return;
     beside_ = recording == nullptr ? nullptr : std::make_unique<Reel>(recording);
-    shown_side_ = 0;
+    shown_side_ = 1;
 }
 
 void RunScreen::set_focus(Viewer::EntityIds focus, Viewer::EntityIds kept, bool finds) {

@@ -87,7 +87,7 @@ private:
     std::unique_ptr<Reel> reel_;
     std::unique_ptr<Reel> beside_;
     std::array<std::string, 2> titles_;
-    std::size_t shown_side_ = 0;  // on a phone
+    std::size_t shown_side_ = 1;  // on a phone; the second run has the change that is asked about
     Future future_ = Future::shown;
     Viewer::EntityIds focus_, kept_;
     bool asks_for_record_ = false;  // else the text that is entered is looked up on the disk
