@@ -130,6 +130,13 @@ await runTests(site, {
       await assertRefused(page, /^cut.trace/)
     }),
 
+  'the recording of a failed crash test does not look like a pass': () =>
+    site.visit('', desktop, async page => {
+      await drop(page, 'pool.trace', fs.readFileSync(path.join(root, 'tests/inputs/files/screen/worker-pool.trace')))
+      await page.locator('aside').getByText('order-7 was never stored').first().waitFor()
+      await page.getByText('Verdict: failed').waitFor()
+    }),
+
   'without the Qt program, `gui` opens a trace in the browser': async () => {
     const hash = hashOf(brokerscope('run', 'dup-lost-response', '--trace', '我的 run.trace'))
     fs.copyFileSync(program, path.join(scratch, 'alone'))

@@ -234,7 +234,8 @@ private:
                 {"variants", std::move(variants)},
                 {"notice", run.notice()},
                 {"hash", fmt::format("{:016x}", run.hash())},
-                {"verdict", to_string(run.report().verdict)},
+                // The cluster's own checks cannot see what a crash test has found.
+                {"verdict", run.program() != nullptr ? "failed" : to_string(run.report().verdict)},
                 {"report", to_text(run.report(), language, false, false)}};
     }
 

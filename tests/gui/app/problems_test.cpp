@@ -68,6 +68,8 @@ TEST_F(ProblemsOnScreen, the_recording_of_a_crash_test_opens_on_the_record_that_
     EXPECT_TRUE(has("node:broker-1"));
     lines({"click button:problem-1"});
     EXPECT_TRUE(has("mark:program"));
+    lines({"key End", "key V", "key V", "wait idle", "expect The program failed this trial",
+           "refuse met the scenario's expectations"});
 }
 
 TEST_F(ProblemsOnScreen, a_file_opens_on_its_loss_with_the_cause_and_the_whole_timeline) {
