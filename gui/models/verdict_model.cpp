@@ -64,7 +64,7 @@ QString VerdictModel::sentence() const {
     if (workspace_.recording().program() != nullptr)
         return workspace_.say(
             {"The program failed this trial of a crash test. The checks below see only Kafka.",
-             "程序没有通过崩溃测试的这次试验。下面的检查只能看到 Kafka 的情况。"});
+             "程序没有通过 crash-test 的这次试验。下面的检查只能看到 Kafka 的情况。"});
     return workspace_.say(wordsOf(workspace_.recording().report().verdict));
 }
 
