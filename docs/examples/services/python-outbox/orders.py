@@ -31,7 +31,8 @@ def publish(order: str) -> bool:
     event = f"created as event {uuid.uuid4()}"
     producer.produce("orders", event, order, on_delivery=lambda error, _: errors.append(error))
     producer.flush()
-    return errors == [None]
+    # Not `==`: confluent-kafka finds UNKNOWN_SERVER_ERROR, whose code is -1, equal to None.
+    return len(errors) == 1 and errors[0] is None
 
 
 class Handler(BaseHTTPRequestHandler):
