@@ -97,9 +97,9 @@ def test_repeating_a_trial_keeps_the_files_of_the_user(project):
     words = ["two.yaml", "--out", "out", *trial, "--", "python3", "unchecked.py"]
     folder = project.failure(*words)["folder"]
     assert project.failure(*words)["folder"] == folder
-    notes = project.write(f"{folder}/work/remarks.txt", "mine")
+    remarks = project.write(project.folder / folder / "work" / "remarks.txt", "mine")
     assert project.failure(*words)["folder"] != folder
-    assert notes.read_text() == "mine"
+    assert remarks.read_text() == "mine"
 
 
 def test_a_saved_trial_passes_only_after_three_runs(project):
