@@ -1,6 +1,7 @@
 #include "sim/app/cli/command_help.h"
 
 #include "core/base/assert.h"
+#include "sim/experiment/explain/wrapped_text.h"
 
 #include <fmt/format.h>
 
@@ -154,19 +155,12 @@ void name_value(const CLI::App& command, CLI::Option& option) {
 
 /// `text` starts at `column`, on the next line if `name` reaches that far.
 std::string help_row(const std::string& name, const std::string& text, std::size_t column) {
-    std::string rows;
-    std::string line = "  " + name;
-    bool is_full = line.size() >= column;
-    std::istringstream words(text);
-    for (std::string word; words >> word; is_full = false) {
-        if (is_full || line.size() + 1 + word.size() > help_width) {
-            rows += line + "\n";
-            line.clear();
-        }
-        line.resize(std::max(line.size() + 1, column), ' ');
-        line += word;
-    }
-    return rows + line + "\n";
+    std::string start = "  " + name;
+    if (start.size() >= column)
+        start += "\n" + std::string(column, ' ');
+    else
+        start.resize(column, ' ');
+    return start + wrapped(text, column, column, help_width);
 }
 
 std::string usage_of(const CLI::App& command, const std::string& path) {
