@@ -1,6 +1,6 @@
 #include "sim/teach/lesson/publish/live_site.h"
 
-#include "core/base/assert.h"
+#include "core/record/compression.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/stored_text.h"
@@ -11,7 +11,6 @@
 
 #include <fmt/format.h>
 #include <zlib.h>
-#include <zstd.h>
 #include <nlohmann/json.hpp>
 
 #include <cstdlib>
@@ -23,13 +22,11 @@ namespace brokerscope::sim::lesson {
 namespace {
 
 std::string compressed(const std::string& text) {
-    constexpr int level = 19;  // the course counts toward the page's first load
-    std::string packed(ZSTD_compressBound(text.size()), '\0');
-    const std::size_t size =
-        ZSTD_compress(packed.data(), packed.size(), text.data(), text.size(), level);
-    ASSERT(ZSTD_isError(size) == 0);
-    packed.resize(size);
-    return packed;
+    // The course counts toward the page's first load.
+    constexpr core::Compression strong{core::Codec::zstd, 19};
+    core::Bytes packed;
+    core::compress(strong, core::as_bytes(text), packed);
+    return std::string(core::as_text(packed));
 }
 
 std::string text_of(const nlohmann::json& json) {
