@@ -480,7 +480,7 @@
   zh_text: "指没有影响到任何东西的故障或操作；这样得到的“没问题”什么也证明不了。"
 - term: promise
   en: "guarantee"
-  zh_term: "承诺"
+  zh_term: "保证（承诺）"
   en_text: "A property that the configuration ensures, such as no loss of acknowledged records. A run can violate only the guarantees that its configuration gives."
   zh_text: "所选配置给出的保证；只有承诺过的，才谈得上被违背。"
 - term: invariant

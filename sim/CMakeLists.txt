@@ -1,6 +1,6 @@
 # Each module may depend only on those before it (docs/architecture.md).
 foreach(module
-        platform
+        platform language
         scenario/input scenario/config_files scenario/units scenario
         events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest

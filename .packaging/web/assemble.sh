@@ -27,6 +27,7 @@ cp "$build/bin/engine.mjs" "$app/engine.js"
 zstd -19 --long=24 --quiet --stdout "$build/bin/engine.wasm" >"$app/engine.bin"
 cp "$modules/fzstd/esm/index.mjs" "$app/fzstd.js"
 cp "$modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"
+/usr/bin/python3 -B .packaging/web/messages.py >"$app/messages.js"
 cp gui/web/index.html gui/web/style.css "$app"
 # The server need not compress these files.
 esbuild=("$modules/.bin/esbuild" --log-level=error --charset=utf8 --allow-overwrite --outdir="$app")

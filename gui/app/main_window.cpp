@@ -55,9 +55,8 @@ QString truncationNotice(const Workspace& workspace) {
     if (isTruncated(workspace.recording())) return workspace.say(truncated_notice);
     if (sim::unfinished_notice(workspace.recording().file()->header).empty()) return {};
     return workspace.say(
-        {"This recording is incomplete: its server was killed, is still running or could not "
-         "write. Results cover only the requests up to where it is cut off.",
-         "录制文件不完整：服务器被强制终止、仍在运行或无法写入。结果只涵盖中断之前的请求。"});
+        "This recording is incomplete: its server was killed, is still running or could not "
+        "write. Results cover only the requests up to where it is cut off.");
 }
 
 /// A banner that stays visible for as long as a truncated trace or recording is open.
@@ -264,15 +263,15 @@ void MainWindow::restyle() {
 
 void MainWindow::retranslate() {
     commands_.retranslate(workspace_.language());
-    side_->setTabText(1, workspace_.say({"Inspector", "检查"}));
-    side_->setTabText(2, workspace_.say({"Follow", "跟踪"}));
-    bottom_->setTabText(0, workspace_.say({"Events", "事件"}));
-    bottom_->setTabText(1, workspace_.say({"Verdict", "结论"}));
-    bottom_->setTabText(2, workspace_.say({"Bytes", "字节"}));
-    bottom_->setTabText(3, workspace_.say({"Search", "搜索"}));
+    side_->setTabText(1, workspace_.say("Inspector"));
+    side_->setTabText(2, workspace_.say("Follow"));
+    bottom_->setTabText(0, workspace_.say("Events"));
+    bottom_->setTabText(1, workspace_.say("Verdict"));
+    bottom_->setTabText(2, workspace_.say("Bytes"));
+    bottom_->setTabText(3, workspace_.say("Search"));
     if (bottom_->count() > bottom_always)
-        bottom_->setTabText(bottom_always, workspace_.say({"Differences", "差异"}));
-    timeline_->canvas().setAccessibleName(workspace_.say({"Timeline", "时间线"}));
+        bottom_->setTabText(bottom_always, workspace_.say("Differences"));
+    timeline_->canvas().setAccessibleName(workspace_.say("Timeline"));
     if (comparison_->comparing())
         world_->setTitles(comparison_->firstTitle(), comparison_->secondTitle());
     else
@@ -381,7 +380,7 @@ void MainWindow::escape() {
         comparison_->stop();
     else if (workspace_.presenter() && lesson_->active())
         // A remote has this key: no menus in front of a class.
-        say(workspace_.say({"Press P or F5 to exit presenter mode", "按 P 或 F5 退出演示布局"}));
+        say(workspace_.say("Press P or F5 to exit presenter mode"));
     else if (workspace_.presenter())
         workspace_.setPresenter(false);
     else if (bottom_->isVisible())
@@ -411,9 +410,8 @@ void MainWindow::setBlank(bool blank) {
 }
 
 void MainWindow::openFile() {
-    auto* dialog =
-        new QFileDialog(this, workspace_.say({"Open scenario or trace", "打开场景或轨迹文件"}),
-                        QString(), u"*.yaml *.yml *.trace"_s);
+    auto* dialog = new QFileDialog(this, workspace_.say("Open scenario or trace"), QString(),
+                                   u"*.yaml *.yml *.trace"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::openPath);

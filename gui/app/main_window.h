@@ -134,8 +134,8 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
-    void add(CommandGroup group, const QString& id, sim::scene::Bilingual name,
-             QList<QKeySequence> keys, std::function<void()> run, When when = {});
+    void add(CommandGroup group, const QString& id, Translatable name, QList<QKeySequence> keys,
+             std::function<void()> run, When when = {});
     void addFileCommands();
     void addQuitCommand();
     void addRunCommands();

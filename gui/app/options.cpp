@@ -10,6 +10,12 @@ namespace brokerscope::gui {
 
 namespace {
 
+QStringList languageCodes() {
+    QStringList codes;
+    for (const std::string_view code : sim::languages()) codes += toQt(code);
+    return codes;
+}
+
 using namespace Qt::StringLiterals;
 
 const char* const about =
@@ -28,7 +34,7 @@ void addOptions(QCommandLineParser& parser) {
         {u"course"_s, u"Add custom lessons from a folder, a course file or a lesson file."_s,
          u"PATH"_s},
         {u"at"_s, u"Start at a time (3.2s) or an event (#1234)."_s, u"TIME"_s},
-        {u"lang"_s, u"Set the language: en or zh."_s, u"LANGUAGE"_s},
+        {u"lang"_s, u"Set the language: %1."_s.arg(languageCodes().join(u" or "_s)), u"LANGUAGE"_s},
         {u"theme"_s, u"Set the theme: light, dark or projector."_s, u"THEME"_s},
         {u"presenter"_s, u"Start in presenter mode."_s},
         {u"size"_s, u"Set the window size, such as 1280x720."_s, u"WxH"_s},
@@ -49,7 +55,7 @@ QString fault(const QCommandLineParser& parser) {
                    ? QString()
                    : u"--%1 must be one of %2, not %3"_s.arg(option, allowed.join(u", "_s), value);
     };
-    if (const QString why = oneOf(u"lang"_s, {u"en"_s, u"zh"_s}); !why.isEmpty()) return why;
+    if (const QString why = oneOf(u"lang"_s, languageCodes()); !why.isEmpty()) return why;
     if (const QString why = oneOf(u"theme"_s, {u"light"_s, u"dark"_s, u"projector"_s});
         !why.isEmpty())
         return why;

@@ -31,8 +31,7 @@ void Start::look() {
     const Settings& settings = workspace.settings();
     const bool alone = options_.headless();
     // A picture or a test is the same on every machine: what a person chose is not looked at.
-    const QString spoken = QLocale::system().language() == QLocale::Chinese ? u"zh"_s : u"en"_s;
-    QString language = alone ? u"en"_s : settings.text(u"language"_s, spoken);
+    QString language = alone ? u"en"_s : settings.text(u"language"_s, QLocale::system().name());
     QString theme = alone ? u"light"_s : settings.text(u"theme"_s, u"light"_s);
     if (!options_.language.isEmpty()) language = options_.language;
     if (!options_.theme.isEmpty()) theme = options_.theme;

@@ -21,6 +21,17 @@ using Keys = QList<QKeySequence>;
 
 namespace {
 
+/// Each in its own language, so that a reader finds the command whichever one is shown.
+Translatable languageNames() {
+    static const std::string names = [] {
+        std::string all;
+        for (const std::string_view language : sim::languages())
+            all.append(all.empty() ? "" : " / ").append(sim::name_of_language(language));
+        return all;
+    }();
+    return Translatable({}, names);
+}
+
 When pressing(const char* control, When when) {
     when.in_sandbox = control;
     return when;
@@ -28,7 +39,7 @@ When pressing(const char* control, When when) {
 
 }  // namespace
 
-void MainWindow::add(CommandGroup group, const QString& id, sim::scene::Bilingual name, Keys keys,
+void MainWindow::add(CommandGroup group, const QString& id, Translatable name, Keys keys,
                      std::function<void()> run, When when) {
     if (when.needs_trace) {
         run = [this, in_run = std::move(run)] {
@@ -79,73 +90,70 @@ void MainWindow::addRunCommands() {
     const auto toggle = [this] {
         if (!lesson_->press(LessonKey::space)) workspace_.playback()->toggle();
     };
-    add(run, u"play"_s, {"Play or pause", "播放或暂停"}, {Qt::Key_Space}, toggle,
-        pressing("play", any));
-    add(run, u"on"_s, {"Step forward", "前进一个事件"}, {Qt::Key_Right},
-        moving(&Playback::stepForward), pressing("forward", before_end));
-    add(run, u"back"_s, {"Step back", "后退一个事件"}, {Qt::Key_Left}, moving(&Playback::stepBack),
+    add(run, u"play"_s, msg("Play or pause"), {Qt::Key_Space}, toggle, pressing("play", any));
+    add(run, u"on"_s, msg("Step forward"), {Qt::Key_Right}, moving(&Playback::stepForward),
+        pressing("forward", before_end));
+    add(run, u"back"_s, msg("Step back"), {Qt::Key_Left}, moving(&Playback::stepBack),
         pressing("back", behind_start));
-    add(run, u"start"_s, {"Go to start", "回到开头"}, {Qt::Key_Home}, moving(&Playback::toStart),
+    add(run, u"start"_s, msg("Go to start"), {Qt::Key_Home}, moving(&Playback::toStart),
         pressing("start", behind_start));
-    add(run, u"end"_s, {"Go to end", "到结尾"}, {Qt::Key_End}, moving(&Playback::toEnd),
+    add(run, u"end"_s, msg("Go to end"), {Qt::Key_End}, moving(&Playback::toEnd),
         pressing("live", before_end));
     const auto go_to = [this] {
         auto* dialog = new GoToDialog(workspace_, this);
         connect(dialog, &GoToDialog::thingWanted, world_, &WorldPanel::goTo);
         dialog->open();
     };
-    add(run, u"goto"_s, {"Go to time, event or object…", "前往时间、事件或对象…"}, {Qt::Key_G},
-        go_to, any);
-    add(run, u"nextOf"_s, {"Next event for selection", "选中项的下一个事件"},
-        {Qt::SHIFT | Qt::Key_Right}, of_selection(&Playback::nextOf), selected);
-    add(run, u"previousOf"_s, {"Previous event for selection", "选中项的上一个事件"},
-        {Qt::SHIFT | Qt::Key_Left}, of_selection(&Playback::previousOf), selected);
-    add(run, u"cause"_s, {"Go to cause", "到原因"}, {Qt::CTRL | Qt::Key_Left},
-        moving(&Playback::toCause), behind_start);
-    add(run, u"effect"_s, {"Go to effect", "到结果"}, {Qt::CTRL | Qt::Key_Right},
+    add(run, u"goto"_s, msg("Go to time, event or object…"), {Qt::Key_G}, go_to, any);
+    add(run, u"nextOf"_s, msg("Next event for selection"), {Qt::SHIFT | Qt::Key_Right},
+        of_selection(&Playback::nextOf), selected);
+    add(run, u"previousOf"_s, msg("Previous event for selection"), {Qt::SHIFT | Qt::Key_Left},
+        of_selection(&Playback::previousOf), selected);
+    add(run, u"cause"_s, msg("Go to cause"), {Qt::CTRL | Qt::Key_Left}, moving(&Playback::toCause),
+        behind_start);
+    add(run, u"effect"_s, msg("Go to effect"), {Qt::CTRL | Qt::Key_Right},
         moving(&Playback::toEffect), before_end);
     const auto follow = [this] {
         workspace_.follow(workspace_.recordOf(workspace_.selected()));
         showSide(Side::follow);
     };
-    add(run, u"serve"_s, {"Serve real clients", "让真实客户端接入"}, {Qt::CTRL | Qt::Key_K},
+    add(run, u"serve"_s, msg("Serve real clients"), {Qt::CTRL | Qt::Key_K},
         [this] { serve_->toggle(); },
         {.enabled = [this] { return serve_->serving() || (open() && !lesson_->active()); },
          .checked = [this] { return serve_->serving(); },
          .line_before = true});
-    add(run, u"follow"_s, {"Follow selected record", "跟踪选中的消息"}, {Qt::Key_F}, follow,
-        record);
+    add(run, u"follow"_s, msg("Follow selected record"), {Qt::Key_F}, follow, record);
 }
 
 void MainWindow::addPaceCommands() {
     const std::function<bool()> is_open = [this] { return open(); };
     const auto run = CommandGroup::run;
     add(
-        run, u"slower"_s, {"Slower", "放慢"}, {Qt::Key_BracketLeft},
+        run, u"slower"_s, msg("Slower"), {Qt::Key_BracketLeft},
         [this] { workspace_.playback()->slower(); },
         pressing("slower", {.enabled = is_open, .line_before = true}));
     add(
-        run, u"faster"_s, {"Faster", "加快"}, {Qt::Key_BracketRight},
+        run, u"faster"_s, msg("Faster"), {Qt::Key_BracketRight},
         [this] { workspace_.playback()->faster(); }, pressing("faster", {.enabled = is_open}));
-    add(run, u"pace"_s, {"Normal speed", "默认速度"}, {Qt::Key_Backslash},
+    add(run, u"pace"_s, msg("Normal speed"), {Qt::Key_Backslash},
         [this] { workspace_.playback()->defaultSpeed(); }, {.enabled = is_open});
     const auto express = [this] {
         workspace_.playback()->setExpress(!workspace_.playback()->express());
     };
-    add(run, u"express"_s, {"Fast-forward", "快进"}, {Qt::Key_E}, express,
+    add(run, u"express"_s, msg("Fast-forward"), {Qt::Key_E}, express,
         {.enabled = is_open,
          .checked = [this] { return open() && workspace_.playback()->express(); }});
-    add(run, u"realTime"_s, {"Play in real time", "按真实时间播放"}, {Qt::Key_T},
+    add(run, u"realTime"_s, msg("Play in real time"), {Qt::Key_T},
         [this] { workspace_.playback()->set_real_time(!workspace_.playback()->real_time()); },
         {.enabled = is_open,
          .checked = [this] { return open() && workspace_.playback()->real_time(); }});
-    add(CommandGroup::act, u"undo"_s, {"Undo", "撤销上一个操作"}, {Qt::CTRL | Qt::Key_Z},
+    add(CommandGroup::act, u"undo"_s, msg("Undo"), {Qt::CTRL | Qt::Key_Z},
         [this] { sandbox() != nullptr ? sandbox()->press("button:undo") : workspace_.undo(); },
         {.enabled = [this] {
             return sandbox() != nullptr ? sandbox()->sandboxScreen().status().can_undo
                                         : workspace_.canUndo();
         }});
-    add(CommandGroup::act, u"redo"_s, {"Redo", "重做"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
+    add(CommandGroup::act, u"redo"_s, msg("Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
         [this] { sandbox() != nullptr ? sandbox()->press("button:redo") : workspace_.redo(); },
         {.enabled = [this] {
             return sandbox() != nullptr ? sandbox()->sandboxScreen().status().can_redo
@@ -156,7 +164,7 @@ void MainWindow::addPaceCommands() {
 void MainWindow::addViewCommands() {
     const std::function<bool()> is_open = [this] { return open(); };
     const auto view = CommandGroup::view;
-    const auto shows = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key,
+    const auto shows = [&](const QString& id, Translatable name, Qt::Key key,
                            WorldPanel::Shows which) {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
             [this, which] {
@@ -167,23 +175,20 @@ void MainWindow::addViewCommands() {
              .checked = [this, which] { return world_->shows() == which; },
              .needs_trace = true});
     };
-    shows(u"viewStage"_s, {"Stage", "舞台"}, Qt::Key_C, WorldPanel::Shows::stage);
-    add(view, u"viewLogs"_s, {"Replicas and offsets", "副本和偏移量"},
+    shows(u"viewStage"_s, msg("Stage"), Qt::Key_C, WorldPanel::Shows::stage);
+    add(view, u"viewLogs"_s, msg("Replicas and offsets"),
         {QKeySequence(Qt::Key_V, Qt::Key_L), QKeySequence(Qt::Key_V, Qt::Key_B)},
         [this] {
             workspace_.viewer().show_replicas(*workspace_.playback());
             world_->refresh();
         },
         {.enabled = is_open, .needs_trace = true});
-    shows(u"viewSpaceTime"_s, {"Space-time diagram", "时空图"}, Qt::Key_S,
-          WorldPanel::Shows::space_time);
-    shows(u"viewLoad"_s, {"Throughput and lag", "到达、处理与积压"}, Qt::Key_M,
-          WorldPanel::Shows::load);
-    shows(u"viewOwnership"_s, {"Partition ownership", "分区归属"}, Qt::Key_O,
-          WorldPanel::Shows::ownership);
-    shows(u"viewDisk"_s, {"Broker disk", "Broker 的磁盘"}, Qt::Key_D, WorldPanel::Shows::disk);
-    add(view, u"findOnDisk"_s, {"Find offset or timestamp on disk…", "在磁盘上查找偏移量或时间…"},
-        {Qt::CTRL | Qt::Key_F}, [this] { world_->askWhatToFind(); },
+    shows(u"viewSpaceTime"_s, msg("Space-time diagram"), Qt::Key_S, WorldPanel::Shows::space_time);
+    shows(u"viewLoad"_s, msg("Throughput and lag"), Qt::Key_M, WorldPanel::Shows::load);
+    shows(u"viewOwnership"_s, msg("Partition ownership"), Qt::Key_O, WorldPanel::Shows::ownership);
+    shows(u"viewDisk"_s, msg("Broker disk"), Qt::Key_D, WorldPanel::Shows::disk);
+    add(view, u"findOnDisk"_s, msg("Find offset or timestamp on disk…"), {Qt::CTRL | Qt::Key_F},
+        [this] { world_->askWhatToFind(); },
         {.enabled = [this] { return open() && world_->shows() == WorldPanel::Shows::disk; }});
     addPanelCommands();
 }
@@ -191,7 +196,7 @@ void MainWindow::addViewCommands() {
 void MainWindow::addPanelCommands() {
     const std::function<bool()> is_open = [this] { return open(); };
     const auto view = CommandGroup::view;
-    const auto side = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key, Side which) {
+    const auto side = [&](const QString& id, Translatable name, Qt::Key key, Side which) {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
             [this, which] { showSide(which, !sideShown(which)); },
             {.enabled = is_open,
@@ -199,20 +204,19 @@ void MainWindow::addPanelCommands() {
              .line_before = which == Side::problems,
              .needs_trace = true});
     };
-    side(u"viewProblems"_s, {"Problems", "问题"}, Qt::Key_R, Side::problems);
-    side(u"viewInspector"_s, {"Inspector", "检查"}, Qt::Key_I, Side::inspector);
-    side(u"viewFollow"_s, {"Record history", "消息的经历"}, Qt::Key_F, Side::follow);
-    const auto bottom = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key,
-                            Bottom which) {
+    side(u"viewProblems"_s, msg("Problems"), Qt::Key_R, Side::problems);
+    side(u"viewInspector"_s, msg("Inspector"), Qt::Key_I, Side::inspector);
+    side(u"viewFollow"_s, msg("Record history"), Qt::Key_F, Side::follow);
+    const auto bottom = [&](const QString& id, Translatable name, Qt::Key key, Bottom which) {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
             [this, which] { showBottom(which, !bottomShown(which)); },
             {.enabled = is_open,
              .checked = [this, which] { return bottomShown(which); },
              .needs_trace = true});
     };
-    bottom(u"viewEvents"_s, {"Events", "事件"}, Qt::Key_E, Bottom::events);
-    bottom(u"viewVerdict"_s, {"Verdict", "结论"}, Qt::Key_V, Bottom::verdict);
-    bottom(u"viewBytes"_s, {"Batch bytes", "选中消息的字节"}, Qt::Key_Y, Bottom::bytes);
+    bottom(u"viewEvents"_s, msg("Events"), Qt::Key_E, Bottom::events);
+    bottom(u"viewVerdict"_s, msg("Verdict"), Qt::Key_V, Bottom::verdict);
+    bottom(u"viewBytes"_s, msg("Batch bytes"), Qt::Key_Y, Bottom::bytes);
     const auto promises = [this] {
         auto* page = new PromisesPage(workspace_, this);
         connect(page, &PromisesPage::scenarioWanted, this,
@@ -220,27 +224,24 @@ void MainWindow::addPanelCommands() {
         page->show();
     };
     // During a lesson it would answer questions.
-    add(view, u"promises"_s, {"Guarantees…", "这些配置能承诺什么…"},
-        {QKeySequence(Qt::Key_V, Qt::Key_P)}, promises,
+    add(view, u"promises"_s, msg("Guarantees…"), {QKeySequence(Qt::Key_V, Qt::Key_P)}, promises,
         {.enabled = [this] { return open() && (!lesson_->active() || workspace_.revealsAll()); },
          .needs_trace = true});
     const auto search = [this] {
         showBottom(Bottom::events);
         events_->search();
     };
-    add(view, u"filter"_s, {"Filter events", "筛选事件"}, {Qt::Key_Slash}, search,
-        {.enabled = is_open});
-    add(view, u"reveal"_s, {"Reveal results", "全部显示"}, {Qt::CTRL | Qt::Key_R},
-        [this] { revealAll(); },
+    add(view, u"filter"_s, msg("Filter events"), {Qt::Key_Slash}, search, {.enabled = is_open});
+    add(view, u"reveal"_s, msg("Reveal results"), {Qt::CTRL | Qt::Key_R}, [this] { revealAll(); },
         {.enabled = [this] { return open() && !workspace_.revealsAll(); }, .line_before = true});
 }
 
 void MainWindow::addLookCommands() {
     const auto view = CommandGroup::view;
-    add(view, u"presenter"_s, {"Presenter mode", "演示布局"}, {Qt::Key_P},
+    add(view, u"presenter"_s, msg("Presenter mode"), {Qt::Key_P},
         [this] { workspace_.setPresenter(!workspace_.presenter()); },
         {.checked = [this] { return workspace_.presenter(); }});
-    add(view, u"present"_s, {"Present from here", "从这里开始演示"}, {Qt::Key_F5},
+    add(view, u"present"_s, msg("Present from here"), {Qt::Key_F5},
         [this] {
             if (workspace_.presenter()) return workspace_.setPresenter(false);
             // A class sees all of the screen; a script has a size of its own.
@@ -248,35 +249,33 @@ void MainWindow::addLookCommands() {
             workspace_.setPresenter(true);
         },
         {.enabled = [this] { return open(); }});
-    add(view, u"fullscreen"_s, {"Full screen", "全屏"}, {Qt::Key_F11},
+    add(view, u"fullscreen"_s, msg("Full screen"), {Qt::Key_F11},
         [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); },
         {.checked = [this] { return isFullScreen(); }});
-    add(view, u"blank"_s, {"Black screen", "黑屏，按任意键恢复"}, {Qt::Key_B, Qt::Key_Period},
+    add(view, u"blank"_s, msg("Black screen"), {Qt::Key_B, Qt::Key_Period},
         [this] { setBlank(true); }, {.enabled = [this] { return open(); }});
-    const auto theme = [&](const QString& id, sim::scene::Bilingual name,
-                           const std::string& which) {
+    const auto theme = [&](const QString& id, Translatable name, const std::string& which) {
         add(view, id, name, {}, [this, which] { workspace_.setTheme(which); },
             {.checked = [this, which] { return workspace_.theme().name == which; },
              .line_before = which == "light"});
     };
-    theme(u"themeLight"_s, {"Light", "浅色"}, "light");
-    theme(u"themeDark"_s, {"Dark", "深色"}, "dark");
-    theme(u"themeProjector"_s, {"Projector", "投影"}, "projector");
-    add(view, u"language"_s, {"中文", "English"}, {Qt::CTRL | Qt::Key_L},
-        [this] { workspace_.setLanguage(workspace_.language() == "zh" ? "en" : "zh"); },
+    theme(u"themeLight"_s, msg("Light"), "light");
+    theme(u"themeDark"_s, msg("Dark"), "dark");
+    theme(u"themeProjector"_s, msg("Projector"), "projector");
+    add(view, u"language"_s, languageNames(), {Qt::CTRL | Qt::Key_L},
+        [this] { workspace_.setLanguage(std::string(sim::next_language(workspace_.language()))); },
         {.line_before = true});
-    add(view, u"reducedMotion"_s, {"Reduce motion", "减少动画"}, {},
+    add(view, u"reducedMotion"_s, msg("Reduce motion"), {},
         [this] { workspace_.setReducedMotion(!workspace_.reducedMotion()); },
         {.checked = [this] { return workspace_.reducedMotion(); }});
-    add(view, u"escape"_s, {"Close panel or mode", "离开"}, {Qt::Key_Escape}, [this] { escape(); });
+    add(view, u"escape"_s, msg("Close panel or mode"), {Qt::Key_Escape}, [this] { escape(); });
 }
 
 void MainWindow::addFileCommands() {
     const auto file = CommandGroup::file;
     const auto help = CommandGroup::help;
 
-    add(file, u"open"_s, {"Open…", "打开场景或轨迹文件…"}, {Qt::CTRL | Qt::Key_O},
-        [this] { openFile(); });
+    add(file, u"open"_s, msg("Open…"), {Qt::CTRL | Qt::Key_O}, [this] { openFile(); });
     const auto save_as = [this](bool web_page) {
         lesson_->noteRevealed();
         auto* dialog = new ExportDialog(
@@ -286,60 +285,57 @@ void MainWindow::addFileCommands() {
              .title = openTitle(),
              .sandbox = sandbox() != nullptr ? std::optional(sandbox()->list()) : std::nullopt},
             web_page, this);
-        connect(dialog, &ExportDialog::written, this, [this](const QString& path) {
-            say(workspace_.say({"Saved: %1", "已保存：%1"}).arg(path));
-        });
+        connect(dialog, &ExportDialog::written, this,
+                [this](const QString& path) { say(workspace_.say("Saved: {}", path)); });
         dialog->open();
     };
-    add(file, u"export"_s, {"Export image…", "导出图片…"}, {Qt::CTRL | Qt::Key_E},
+    add(file, u"export"_s, msg("Export image…"), {Qt::CTRL | Qt::Key_E},
         [save_as] { save_as(false); },
         {.enabled = [this] { return open() || sandbox() != nullptr; }});
-    add(file, u"webPage"_s, {"Export web page…", "保存为网页…"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_E},
+    add(file, u"webPage"_s, msg("Export web page…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_E},
         [save_as] { save_as(true); },
         // The page would present a truncated trace as a complete run.
         {.enabled = [this] {
             return sandbox() != nullptr || (open() && !isTruncated(workspace_.recording()));
         }});
-    add(file, u"film"_s, {"Export video…", "录制一段影片…"}, {},
+    add(file, u"film"_s, msg("Export video…"), {},
         [this] {
             lesson_->noteRevealed();
             auto* dialog = new FilmDialog(workspace_, *world_, openTitle(), this);
-            connect(dialog, &FilmDialog::written, this, [this](const QString& path) {
-                say(workspace_.say({"Saved: %1", "已保存：%1"}).arg(path));
-            });
+            connect(dialog, &FilmDialog::written, this,
+                    [this](const QString& path) { say(workspace_.say("Saved: {}", path)); });
             dialog->open();
         },
         {.enabled = [this] { return open(); }, .needs_trace = true});
-    add(help, u"palette"_s, {"Command palette…", "所有命令…"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
+    add(help, u"palette"_s, msg("Command palette…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
         [this] { (new CommandPalette(workspace_, commands_, this))->open(); });
-    add(help, u"help"_s, {"Help", "帮助"}, {Qt::Key_Question, Qt::Key_F1},
+    add(help, u"help"_s, msg("Help"), {Qt::Key_Question, Qt::Key_F1},
         [this] { (new HelpPage(workspace_, commands_, this))->open(); });
 }
 
 /// Each menu then fits a low screen.
 void MainWindow::nestMenus() {
-    commands_.nest({"Pages", "页面"},
-                   {"doors", "sandbox", "door-course", "door-library", "door-audit"});
-    commands_.nest({"Export", "导出"}, {"export", "webPage", "film"});
-    commands_.nest({"Class", "课堂"}, {"ownLessons", "noOwnLessons", "studentId", "saveAnswers"});
-    commands_.nest({"Go to", "前往"},
+    commands_.nest(msg("Pages"), {"doors", "sandbox", "door-course", "door-library", "door-audit"});
+    commands_.nest(msg("Export"), {"export", "webPage", "film"});
+    commands_.nest(msg("Class"), {"ownLessons", "noOwnLessons", "studentId", "saveAnswers"});
+    commands_.nest(msg("Go to"),
                    {"start", "end", "goto", "nextOf", "previousOf", "cause", "effect"});
-    commands_.nest({"Speed", "速度"}, {"slower", "faster", "pace", "express", "realTime"});
-    commands_.nest({"Lesson", "课程"}, {"beginLesson", "stopHere", "goOn", "goBack", "hint",
-                                        "impossible", "leaveLesson"});
-    commands_.nest({"Picture", "画面"}, {"viewStage", "viewLogs", "viewSpaceTime", "viewLoad",
-                                         "viewOwnership", "viewDisk", "findOnDisk"});
-    commands_.nest({"Panels", "面板"}, {"viewProblems", "viewInspector", "viewFollow", "viewEvents",
-                                        "viewVerdict", "viewBytes", "viewTracks", "filter"});
-    commands_.nest({"Present", "演示"}, {"presenter", "present", "fullscreen", "blank", "notes"});
-    commands_.nest({"Appearance", "外观"},
+    commands_.nest(msg("Speed"), {"slower", "faster", "pace", "express", "realTime"});
+    commands_.nest(msg("Lesson"), {"beginLesson", "stopHere", "goOn", "goBack", "hint",
+                                   "impossible", "leaveLesson"});
+    commands_.nest(msg("a menu", "Picture"), {"viewStage", "viewLogs", "viewSpaceTime", "viewLoad",
+                                              "viewOwnership", "viewDisk", "findOnDisk"});
+    commands_.nest(msg("Panels"), {"viewProblems", "viewInspector", "viewFollow", "viewEvents",
+                                   "viewVerdict", "viewBytes", "viewTracks", "filter"});
+    commands_.nest(msg("Present"), {"presenter", "present", "fullscreen", "blank", "notes"});
+    commands_.nest(msg("Appearance"),
                    {"themeLight", "themeDark", "themeProjector", "language", "reducedMotion"});
 }
 
 /// Below all others of its menu.
 void MainWindow::addQuitCommand() {
-    add(CommandGroup::file, u"quit"_s, {"Quit", "退出"}, {Qt::CTRL | Qt::Key_Q},
-        [this] { close(); }, {.line_before = true});
+    add(CommandGroup::file, u"quit"_s, msg("Quit"), {Qt::CTRL | Qt::Key_Q}, [this] { close(); },
+        {.line_before = true});
 }
 
 }  // namespace brokerscope::gui

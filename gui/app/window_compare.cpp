@@ -23,7 +23,7 @@ void MainWindow::connectComparison() {
     differences_->hide();
     differences_->setBackgroundRole(QPalette::Base);
     differences_->setAutoFillBackground(true);
-    add(CommandGroup::view, u"compare"_s, {"Compare…", "对比…"}, {Qt::CTRL | Qt::Key_D},
+    add(CommandGroup::view, u"compare"_s, msg("Compare…"), {Qt::CTRL | Qt::Key_D},
         [this] { compare(); },
         {.enabled =
              [this] {
@@ -42,8 +42,7 @@ void MainWindow::connectComparison() {
         const bool starts = comparing && bottom_->count() == bottom_always;
         if (starts)
             bottom_->tabBar()->setTabData(
-                bottom_->addTab(differences_, workspace_.say({"Differences", "差异"})),
-                bottom_always - 1);
+                bottom_->addTab(differences_, workspace_.say("Differences")), bottom_always - 1);
         if (!comparing && bottom_->count() > bottom_always) {
             bottom_->removeTab(bottom_always);
             fits_differences_ = false;
@@ -100,7 +99,7 @@ void MainWindow::compare() {
             entry(text, u"variant:"_s + toQt(name),
                   [this, name] { comparison_->withVariant(fromQt(opened_name_), name); });
     };
-    variant(workspace_.say({"Base scenario", "原场景"}), {});
+    variant(workspace_.say("Base scenario"), {});
     for (const scenario::VariantInfo& each : scenario.variants) {
         const std::string& title = each.title.in(workspace_.language());
         variant(toQt(title.empty() ? each.name : title), each.name);

@@ -73,7 +73,7 @@ void MainWindow::asDocument(std::function<void()> then) {
 void MainWindow::prolong() {
     const Position at = workspace_.playback()->position();
     const sim::Continuation longer = continuation_of(workspace_.recording(), at.time, at.event);
-    editing_->change({.text = longer.text}, fromQt(workspace_.say({"longer", "延长"})));
+    editing_->change({.text = longer.text}, fromQt(workspace_.say("longer")));
 }
 
 void MainWindow::findRecord() {
@@ -100,7 +100,7 @@ void MainWindow::connectDocuments() {
     connect(world_, &WorldPanel::findWanted, this, &MainWindow::findRecord);
     connect(problems_, &ProblemsPanel::searchWanted, this, &MainWindow::searchFaults);
     connect(search_, &SearchPanel::minimized, this, [this](const std::string& text) {
-        editing_->change({.text = text}, fromQt(workspace_.say({"minimized", "最小化"})), [this] {
+        editing_->change({.text = text}, fromQt(workspace_.say("minimized")), [this] {
             showSide(Side::problems);
             problems_->goToFirst();
         });
@@ -108,13 +108,13 @@ void MainWindow::connectDocuments() {
     const When in_document{.enabled = [this] { return open() && isDocument(); },
                            .needs_trace = true};
     add(
-        CommandGroup::run, u"searchFaults"_s, {"Search for faults", "搜索故障"}, {Qt::Key_F3},
+        CommandGroup::run, u"searchFaults"_s, msg("Search for faults"), {Qt::Key_F3},
         [this] { searchFaults(); }, in_document);
-    add(CommandGroup::view, u"find"_s, {"Find a record…", "查找消息…"}, {Qt::CTRL | Qt::Key_F},
+    add(CommandGroup::view, u"find"_s, msg("Find a record…"), {Qt::CTRL | Qt::Key_F},
         [this] { findRecord(); },
         {.enabled = [this] { return open() && isDocument() && world_->shows() != sim::View::disk; },
          .needs_trace = true});
-    add(CommandGroup::run, u"continue"_s, {"Keep the cluster running", "让集群继续运行"},
+    add(CommandGroup::run, u"continue"_s, msg("Keep the cluster running"),
         {Qt::CTRL | Qt::Key_Return}, [this] { asDocument([this] { prolong(); }); },
         {.enabled = [this] { return open() && mayBecomeDocument(); }});
 }

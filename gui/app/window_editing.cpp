@@ -50,10 +50,10 @@ void MainWindow::connectEditing() {
         editor_->showSettings();
         asDocument([this] { showEditor(true); });
     };
-    add(CommandGroup::file, u"edit"_s, {"Edit", "编辑"}, {Qt::Key_F2}, edit,
+    add(CommandGroup::file, u"edit"_s, msg("Edit"), {Qt::Key_F2}, edit,
         {.enabled = may_edit, .checked = [this] { return open() && !editor_->isHidden(); }});
-    add(CommandGroup::file, u"recent"_s, {"Open recent…", "打开最近的文件…"},
-        {Qt::CTRL | Qt::SHIFT | Qt::Key_O}, [this] { listRecentFiles(); },
+    add(CommandGroup::file, u"recent"_s, msg("Open recent…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_O},
+        [this] { listRecentFiles(); },
         {.enabled = [this] { return !recentFiles(workspace_.settings()).isEmpty(); }});
     connect(editing_, &Editing::changed, this, [this] {
         if (editing_->document() == nullptr && !editor_->isHidden()) showEditor(false);

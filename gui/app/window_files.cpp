@@ -35,8 +35,7 @@ constexpr int troubles_shown_max = 6;
 void MainWindow::addOwnCommands() {
     const auto file = CommandGroup::file;
     const auto choose = [this] {
-        auto* dialog =
-            new QFileDialog(this, workspace_.say({"Choose a folder of lessons", "选择课程文件夹"}));
+        auto* dialog = new QFileDialog(this, workspace_.say("Choose a folder of lessons"));
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setFileMode(QFileDialog::Directory);
         connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& folder) {
@@ -46,33 +45,31 @@ void MainWindow::addOwnCommands() {
         });
         dialog->open();
     };
-    add(file, u"ownLessons"_s, {"Add custom lessons…", "自己的课…"}, {}, choose);
+    add(file, u"ownLessons"_s, msg("Add custom lessons…"), {}, choose);
     const auto leave_out = [this] {
         workspace_.settings().set(own_key, QString());
         useLessonsOf({});
         showCourse();
     };
-    add(file, u"noOwnLessons"_s, {"Hide custom lessons", "只用自带的课"}, {}, leave_out,
+    add(file, u"noOwnLessons"_s, msg("Hide custom lessons"), {}, leave_out,
         {.enabled = [this] { return !lesson_->own().isEmpty(); }});
     const auto hand_in = [this] {
-        auto* dialog =
-            new QFileDialog(this,
-                            workspace_.say({"Save your answers (use your name as the file name)",
-                                            "用你的名字保存答案"}),
-                            QString(), u"*.json"_s);
+        auto* dialog = new QFileDialog(
+            this, workspace_.say("Save your answers (use your name as the file name)"), QString(),
+            u"*.json"_s);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setAcceptMode(QFileDialog::AcceptSave);
         dialog->setDefaultSuffix(u"json"_s);
         connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::saveAnswers);
         dialog->open();
     };
-    add(file, u"studentId"_s, {"Student ID…", "学号…"}, {}, [this] {
+    add(file, u"studentId"_s, msg("Student ID…"), {}, [this] {
         lesson_->askForStudent([this] {
             if (lesson_->player() != nullptr && lesson_->player()->lesson().lab)
                 lesson_->readAgain();
         });
     });
-    add(file, u"saveAnswers"_s, {"Save your answers…", "保存你的答案…"}, {}, hand_in);
+    add(file, u"saveAnswers"_s, msg("Save your answers…"), {}, hand_in);
     const auto begin_lesson = [this] {
         // By its ID if the course has it. Otherwise, opening the file adds it to the course.
         QString name = lesson_here_;
@@ -80,7 +77,7 @@ void MainWindow::addOwnCommands() {
             if (toQt(one.path) == lesson_here_) name = toQt(one.id);
         openLesson(name);
     };
-    add(CommandGroup::run, u"beginLesson"_s, {"Start lesson", "开始这一课"}, {}, begin_lesson,
+    add(CommandGroup::run, u"beginLesson"_s, msg("Start lesson"), {}, begin_lesson,
         {.enabled = [this] { return open() && !lesson_->active() && !lesson_here_.isEmpty(); },
          .line_before = true});
     const auto copy = [this] {
@@ -88,13 +85,11 @@ void MainWindow::addOwnCommands() {
             sim::lesson::stop_here(workspace_.recording(), workspace_.playback()->position().event);
         if (stop.empty())
             return say(
-                workspace_.say({"A lesson step cannot stop at this event. Try the next event.",
-                                "课程不能停在这个事件上，试试下一个。"}));
+                workspace_.say("A lesson step cannot stop at this event. Try the next event."));
         QApplication::clipboard()->setText(toQt(stop));
-        say(workspace_.say({"Copied: %1", "已复制：%1"}).arg(toQt(stop)));
+        say(workspace_.say("Copied: {}", toQt(stop)));
     };
-    add(CommandGroup::run, u"stopHere"_s,
-        {"Copy position for a lesson step", "把这里复制为课程的停点"},
+    add(CommandGroup::run, u"stopHere"_s, msg("Copy position for a lesson step"),
         {Qt::CTRL | Qt::SHIFT | Qt::Key_C}, copy, {.enabled = [this] { return open(); }});
 }
 
@@ -103,7 +98,7 @@ void MainWindow::saveAnswers(const QString& path) {
     answers.name = fromQt(QFileInfo(path).completeBaseName());
     const SaveResult saved =
         saveFile(path, answers.to_json(), FileKind::output, workspace_.language());
-    say(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(path) : saved.error());
+    say(saved ? workspace_.say("Saved: {}", path) : saved.error());
 }
 
 void MainWindow::useLessonsOf(const QString& path) {
@@ -140,7 +135,7 @@ QWidget* MainWindow::makeTroubles() {
 void MainWindow::showTroubles(const QStringList& lines) {
     QStringList shown = lines.mid(0, troubles_shown_max);
     if (lines.size() > shown.size())
-        shown << workspace_.say({"… and %1 more", "……还有 %1 条"}).arg(lines.size() - shown.size());
+        shown << workspace_.say("… and {} more", lines.size() - shown.size());
     troubles_->setText(shown.join(u'\n'));
     troubles_->setVisible(!shown.isEmpty());
 }

@@ -99,22 +99,18 @@ void MainWindow::connectLesson() {
 void MainWindow::addLessonCommands() {
     const When in_lesson{.enabled = [this] { return lesson_->active(); }};
     const auto run = CommandGroup::run;
-    add(run, u"goOn"_s, {"Lesson: Next", "课程：继续"},
-        {Qt::Key_PageDown, Qt::Key_Return, Qt::Key_Enter}, [this] { lesson_->goOn(); },
+    add(run, u"goOn"_s, msg("Lesson: Next"), {Qt::Key_PageDown, Qt::Key_Return, Qt::Key_Enter},
+        [this] { lesson_->goOn(); },
         {.enabled = [this] { return lesson_->active(); }, .line_before = true});
     add(
-        run, u"goBack"_s, {"Lesson: Back", "课程：后退"}, {Qt::Key_PageUp},
+        run, u"goBack"_s, msg("Lesson: Back"), {Qt::Key_PageUp},
         [this] { lesson_->press(LessonKey::previous); }, in_lesson);
-    add(
-        run, u"hint"_s, {"Lesson: Hint", "课程：提示"}, {Qt::Key_H}, [this] { lesson_->hint(); },
-        in_lesson);
-    add(run, u"impossible"_s, {"Lesson: It cannot be done", "课程：这做不到"}, {Qt::Key_N},
+    add(run, u"hint"_s, msg("Lesson: Hint"), {Qt::Key_H}, [this] { lesson_->hint(); }, in_lesson);
+    add(run, u"impossible"_s, msg("Lesson: It cannot be done"), {Qt::Key_N},
         [this] { lesson_->sayImpossible(); },
         {.enabled = [this] { return lesson_->maySayImpossible(); }});
-    add(
-        run, u"leaveLesson"_s, {"Exit lesson", "离开课程"}, {}, [this] { lesson_->close(); },
-        in_lesson);
-    add(CommandGroup::view, u"notes"_s, {"Teacher window", "教师备注"}, {Qt::CTRL | Qt::Key_N},
+    add(run, u"leaveLesson"_s, msg("Exit lesson"), {}, [this] { lesson_->close(); }, in_lesson);
+    add(CommandGroup::view, u"notes"_s, msg("Teacher window"), {Qt::CTRL | Qt::Key_N},
         [this] {
             if (teacher_->isVisible())
                 teacher_->hide();
@@ -124,10 +120,9 @@ void MainWindow::addLessonCommands() {
         {.enabled = [this] { return lesson_->active(); },
          .checked = [this] { return teacher_ != nullptr && teacher_->isVisible(); }});
     const auto words = [this] { lesson_->showGlossary(); };
-    add(CommandGroup::help, u"glossary"_s, {"Glossary", "术语"}, {}, words);
-    const sim::scene::Bilingual names[] = {{"Answer 1", "答案 1"}, {"Answer 2", "答案 2"},
-                                           {"Answer 3", "答案 3"}, {"Answer 4", "答案 4"},
-                                           {"Answer 5", "答案 5"}, {"Answer 6", "答案 6"}};
+    add(CommandGroup::help, u"glossary"_s, msg("Glossary"), {}, words);
+    const Translatable names[] = {msg("Answer 1"), msg("Answer 2"), msg("Answer 3"),
+                                  msg("Answer 4"), msg("Answer 5"), msg("Answer 6")};
     for (int i = 0; i < 6; ++i)
         commands_.add({.id = u"answer%1"_s.arg(i + 1),
                        .name = names[i],

@@ -46,8 +46,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 }
 
 void MainWindow::connectProblems() {
-    add(CommandGroup::view, u"viewTracks"_s, {"Tracks", "轨道"},
-        {QKeySequence(Qt::Key_V, Qt::Key_T)},
+    add(CommandGroup::view, u"viewTracks"_s, msg("Tracks"), {QKeySequence(Qt::Key_V, Qt::Key_T)},
         [this] {
             wants_tracks_ = !wants_tracks_;
             fitTracks();
@@ -56,13 +55,12 @@ void MainWindow::connectProblems() {
          .checked = [this] { return wants_tracks_; }});
     connect(problems_, &ProblemsPanel::listed, this, [this] {
         const sim::Problems* found = problems_->problems();
-        QString title = workspace_.say({"Problems", "问题"});
+        QString title = workspace_.say("Problems");
         if (found != nullptr && !found->list().empty()) title += u" %1"_s.arg(found->list().size());
         side_->setTabText(side_->indexOf(problems_), title);
-        editor_->showResult(found == nullptr ? QString()
-                            : found->list().empty()
-                                ? workspace_.say({"No problems in this run", "这次运行没有问题"})
-                                : toQt(title_of(found->list().front())));
+        editor_->showResult(found == nullptr        ? QString()
+                            : found->list().empty() ? workspace_.say("No problems in this run")
+                                                    : toQt(title_of(found->list().front())));
         fitTracks();
     });
     connect(problems_, &ProblemsPanel::stagingWanted, world_, &WorldPanel::restage);

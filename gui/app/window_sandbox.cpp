@@ -65,32 +65,30 @@ void MainWindow::addPageCommands() {
             return is_sandbox ? list == Page::sandbox : top_->page() == list || top_->page() == one;
         }};
     };
-    add(file, u"doors"_s, {"Home", "首页"}, {Qt::ALT | Qt::Key_Home}, [this] { showStartPage(); });
+    add(file, u"doors"_s, msg("Home"), {Qt::ALT | Qt::Key_Home}, [this] { showStartPage(); });
     add(
-        file, u"sandbox"_s, {"Sandbox", "沙盒"}, {Qt::CTRL | Qt::Key_Home},
-        [this] { showSandbox(); }, tab_of(Page::sandbox, Page::sandbox));
+        file, u"sandbox"_s, msg("Sandbox"), {Qt::CTRL | Qt::Key_Home}, [this] { showSandbox(); },
+        tab_of(Page::sandbox, Page::sandbox));
     add(
-        file, u"door-course"_s, {"Course", "课程"}, {}, [this] { showCourse(); },
+        file, u"door-course"_s, msg("Course"), {}, [this] { showCourse(); },
         tab_of(Page::course, Page::lesson));
     // Without the library of scenarios there is no home screen, and the window has said so.
     const auto library = [this] {
         showStartPage();
         if (start_page_ != nullptr) start_page_->showLibrary();
     };
-    add(file, u"door-library"_s, {"Library", "场景库"}, {}, library,
-        tab_of(Page::library, Page::run));
+    add(file, u"door-library"_s, msg("Library"), {}, library, tab_of(Page::library, Page::run));
     add(
-        file, u"door-audit"_s, {"Audit", "审计"}, {}, [this] { showAudit(); },
+        file, u"door-audit"_s, msg("Audit"), {}, [this] { showAudit(); },
         tab_of(Page::audit, Page::audit));
     const auto learn = [this] {
         showStartPage();
         if (start_page_ != nullptr && start_page_->nextLesson() != nullptr)
             openLesson(toQt(start_page_->nextLesson()->id));
     };
-    add(CommandGroup::help, u"next-lesson"_s,
-        {"New to Kafka? Start here", "初学 Kafka？从这里开始"}, {}, learn);
+    add(CommandGroup::help, u"next-lesson"_s, msg("New to Kafka? Start here"), {}, learn);
 
-    add(file, u"share"_s, {"Share link…", "分享链接…"}, {},
+    add(file, u"share"_s, msg("Share link…"), {},
         [this] {
             lesson_->noteRevealed();
             shareDialog(workspace_, linkFragment(), this)->open();
@@ -100,7 +98,7 @@ void MainWindow::addPageCommands() {
     const auto save = [this] {
         sandbox() != nullptr ? sandbox()->press("button:save") : acting_->askWhereToSave();
     };
-    add(file, u"saveScenario"_s, {"Save run…", "保存这次运行…"}, {Qt::CTRL | Qt::Key_S}, save,
+    add(file, u"saveScenario"_s, msg("Save run…"), {Qt::CTRL | Qt::Key_S}, save,
         {.enabled = [this] { return open() || sandbox() != nullptr; }});
 }
 
@@ -115,7 +113,7 @@ void MainWindow::showPage() {
                : start_page_->page() == StartPage::Page::library ? Page::library
                                                                  : Page::home;
     top_->showPage(page, lesson_->state() == LessonState::preparing
-                             ? workspace_.say({"Preparing the lesson…", "正在准备课程……"})
+                             ? workspace_.say("Preparing the lesson…")
                              : title);
     top_->setVisible(!workspace_.presenter() || pages_->currentWidget() != down_);
     setWindowTitle(title.isEmpty() ? u"Brokerscope"_s

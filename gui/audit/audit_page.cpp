@@ -119,31 +119,27 @@ QWidget* AuditPage::makeResults() {
 }
 
 void AuditPage::refresh() {
-    const auto say = [this](sim::Bilingual words) { return workspace_.say(words); };
-    title_->setText(say({"Audit your configuration", "审计你的配置"}));
-    lead_->setText(
-        say({"Find out whether your settings can lose, duplicate or reorder records. Paste or "
-             "drop broker, client, framework, Compose, Kubernetes or Terraform files.",
-             "看看你的配置是否会导致消息丢失、重复或乱序。"
-             "可以粘贴或拖入 Broker、客户端、框架、Compose、Kubernetes 或 Terraform 文件。"}));
-    add_->setText(say({"Add files…", "添加文件…"}));
-    paste_->setText(say({"Paste another file…", "再粘贴一个文件…"}));
-    faults_->setAccessibleName(say({"Faults", "故障"}));
-    faults_->setItemText(0, say({"One broker fails", "单个 Broker 故障"}));
-    faults_->setItemText(1, say({"All faults (slower)", "所有故障（较慢）"}));
-    client_->setAccessibleName(say({"Client", "客户端"}));
-    client_->setItemText(0, say({"Detect the client", "自动识别客户端"}));
-    run_->setText(job_ != 0 ? say({"Cancel", "取消"}) : say({"Run the audit", "开始审计"}));
-    progress_->setAccessibleName(say({"Progress of the audit", "审计进度"}));
+    title_->setText(workspace_.say("Audit your configuration"));
+    lead_->setText(workspace_.say(
+        "Find out whether your settings can lose, duplicate or reorder records. Paste or "
+        "drop broker, client, framework, Compose, Kubernetes or Terraform files."));
+    add_->setText(workspace_.say("Add files…"));
+    paste_->setText(workspace_.say("Paste another file…"));
+    faults_->setAccessibleName(workspace_.say("Faults"));
+    faults_->setItemText(0, workspace_.say("One broker fails"));
+    faults_->setItemText(1, workspace_.say("All faults (slower)"));
+    client_->setAccessibleName(workspace_.say("Client"));
+    client_->setItemText(0, workspace_.say("Detect the client"));
+    run_->setText(job_ != 0 ? workspace_.say("Cancel") : workspace_.say("Run the audit"));
+    progress_->setAccessibleName(workspace_.say("Progress of the audit"));
     progress_->setVisible(job_ != 0);
-    report_->setAccessibleName(say({"Audit report", "审计报告"}));
-    report_->setPlaceholderText(job_ != 0
-                                    ? say({"Auditing…", "正在审计……"})
-                                    : say({"The report appears here.", "报告会显示在这里。"}));
-    watch_->setPlaceholderText(say({"Watch a failure", "观看一次失败"}));
+    report_->setAccessibleName(workspace_.say("Audit report"));
+    report_->setPlaceholderText(job_ != 0 ? workspace_.say("Auditing…")
+                                          : workspace_.say("The report appears here."));
+    watch_->setPlaceholderText(workspace_.say("Watch a failure"));
     watch_->setAccessibleName(watch_->placeholderText());
     watch_->setVisible(!replays_.empty());
-    save_->setText(say({"Save the report…", "保存报告…"}));
+    save_->setText(workspace_.say("Save the report…"));
     save_->setVisible(scan_.has_value());
 }
 
@@ -168,11 +164,9 @@ void AuditPage::addFiles(const QStringList& paths) {
         if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly) ||
             std::cmp_greater(file.size(), sim::config_files::config_size_max)) {
             Q_EMIT told(
-                workspace_
-                    .say({"%1 is no readable configuration file, or too large. For a folder, "
-                          "use brokerscope audit.",
-                          "%1 不是可读的配置文件，或者太大。文件夹请用 brokerscope audit。"})
-                    .arg(path));
+                workspace_.say("{} is no readable configuration file, or too large. For a folder, "
+                               "use brokerscope audit.",
+                               path));
             continue;
         }
         for (int tab = files_->count(); tab-- > 0;)
@@ -195,9 +189,9 @@ void AuditPage::chooseFiles() {
 void AuditPage::paste() {
     auto* dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setLabelText(workspace_.say({"File name:", "文件名："}));
-    dialog->setOkButtonText(workspace_.say({"OK", "确定"}));
-    dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
+    dialog->setLabelText(workspace_.say("File name:"));
+    dialog->setOkButtonText(workspace_.say("OK"));
+    dialog->setCancelButtonText(workspace_.say("Cancel"));
     dialog->setTextValue(u"server.properties"_s);
     connect(dialog, &QInputDialog::textValueSelected, this,
             [this](const QString& name) { addEditor(name, {})->setFocus(); });
@@ -220,10 +214,8 @@ void AuditPage::run() {
         if (!editor->toPlainText().trimmed().isEmpty())
             sources.push_back({std::move(name), fromQt(editor->toPlainText())});
     }
-    showResult(std::unexpected(
-        fromQt(sources.empty() ? workspace_.say({"Paste or add a configuration file first.",
-                                                 "请先粘贴或添加配置文件。"})
-                               : QString())));
+    showResult(std::unexpected(fromQt(
+        sources.empty() ? workspace_.say("Paste or add a configuration file first.") : QString())));
     if (sources.empty()) return;
     sim::audit::AuditOptions options{.workers = sim::workers_of_this_machine(),
                                      .language = workspace_.language()};
@@ -271,8 +263,7 @@ void AuditPage::saveReport() {
             [this, html = to_html(*scan_)](const QString& path) {
                 const SaveResult saved =
                     saveFile(path, html, FileKind::output, workspace_.language());
-                Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(path)
-                                  : saved.error());
+                Q_EMIT told(saved ? workspace_.say("Saved: {}", path) : saved.error());
             });
     dialog->open();
 }

@@ -93,34 +93,29 @@ void EditPanel::refresh() {
     if (const sim::Recording* first = workspace_.branches().front().recording.get();
         std::exchange(first_, first) != first)
         editor_->document()->clearUndoRedoStacks();
-    const QString name = document->path.empty() ? workspace_.say({"No file", "没有文件"})
+    const QString name = document->path.empty() ? workspace_.say("No file")
                                                 : QFileInfo(toQt(document->path)).fileName();
-    file_->setText(editing_.isUnsaved() ? workspace_.say({"%1, not saved", "%1，未保存"}).arg(name)
-                                        : name);
-    tabs_->setTabText(0, workspace_.say({"Settings", "配置"}));
-    tabs_->setTabText(1, workspace_.say({"Text", "文本"}));
-    editor_->setAccessibleName(workspace_.say({"Scenario text", "场景文本"}));
-    errors_->setAccessibleName(workspace_.say({"Errors", "错误"}));
+    file_->setText(editing_.isUnsaved() ? workspace_.say("{}, not saved", name) : name);
+    tabs_->setTabText(0, workspace_.say("Settings"));
+    tabs_->setTabText(1, workspace_.say("Text"));
+    editor_->setAccessibleName(workspace_.say("Scenario text"));
+    errors_->setAccessibleName(workspace_.say("Errors"));
     editor_->showErrors(editing_.errors());
     errors_->clear();
     for (const sim::DocumentError& error : editing_.errors())
-        errors_->addItem(error.line == 0
-                             ? toQt(error.message)
-                             : workspace_.say({"Line %1: %2", "第 %1 行：%2"})
-                                   .arg(QString::number(error.line), toQt(error.message)));
+        errors_->addItem(
+            error.line == 0
+                ? toQt(error.message)
+                : workspace_.say("Line {}: {}", QString::number(error.line), toQt(error.message)));
     errors_->setVisible(errors_->count() > 0);
     result_->setVisible(errors_->count() == 0 && !editing_.isRunning());
     note_->setVisible(editing_.isRunning() || errors_->count() > 0 ||
                       tabs_->currentWidget() == editor_);
     if (editing_.isRunning())
-        return note_->setText(workspace_.say({"Running the new text… Another change stops that.",
-                                              "正在运行新文本……再次修改会停止这次运行。"}));
+        return note_->setText(workspace_.say("Running the new text… Another change stops that."));
     note_->setText(workspace_.say(
-        errors_->count() > 0
-            ? sim::Bilingual{"The stage shows the last text that was valid.",
-                             "舞台显示的是最后一次有效的文本。"}
-            : sim::Bilingual{"A change reruns the scenario. Ctrl+Space lists what fits.",
-                             "修改后会重新运行场景。按 Ctrl+Space 列出可填内容。"}));
+        errors_->count() > 0 ? msg("The stage shows the last text that was valid.")
+                             : msg("A change reruns the scenario. Ctrl+Space lists what fits.")));
 }
 
 }  // namespace brokerscope::gui

@@ -148,11 +148,10 @@ void Editing::restore() {
         wanted.actions.push_back(fromQt(action.toString()));
     waiting_actions_ = wanted.actions;
     workspace_.playback()->seek(core::Instant{kept[u"at"_s].toString().toLongLong()});
-    change(wanted, fromQt(workspace_.say({"unsaved", "未保存"})));
+    change(wanted, fromQt(workspace_.say("unsaved")));
     if (!errors_.empty()) Q_EMIT failed();
     Q_EMIT told(
-        workspace_.say({"Your unsaved changes are back. Ctrl+Z shows the file without them.",
-                        "已恢复未保存的修改。按 Ctrl+Z 查看文件原样。"}));
+        workspace_.say("Your unsaved changes are back. Ctrl+Z shows the file without them."));
 }
 
 void Editing::followBranch() {
@@ -172,7 +171,7 @@ void Editing::setText(const QString& text) {
     if (document() == nullptr || fromQt(text) == text_) return;
     sim::RunDocument wanted = whole();
     wanted.text = fromQt(text);
-    change(wanted, fromQt(workspace_.say({"edited", "已编辑"})));
+    change(wanted, fromQt(workspace_.say("edited")));
 }
 
 bool Editing::takeFile() {
@@ -232,11 +231,10 @@ std::optional<SaveResult> Editing::save(const QString& file) {
     if (now == nullptr) return std::nullopt;
     if (job_ != 0)
         return std::unexpected(
-            workspace_.say({"The new text is still running. Save again in a moment.",
-                            "新文本仍在运行。请稍后再保存。"}));
+            workspace_.say("The new text is still running. Save again in a moment."));
     if (!errors_.empty())
-        return std::unexpected(workspace_.say({"The text has an error. Correct it, and save again.",
-                                               "文本有错误。请改正后再保存。"}));
+        return std::unexpected(
+            workspace_.say("The text has an error. Correct it, and save again."));
     // A library file has lessons and variants that are about the run without the actions.
     const bool is_own = !now->path.empty() && (!isInLibrary(path_) || now->text != on_disk_);
     std::optional<std::string> text =
@@ -244,9 +242,8 @@ std::optional<SaveResult> Editing::save(const QString& file) {
     const bool is_same_file = !path_.isEmpty() && QFileInfo(file) == QFileInfo(path_);
     if (!text && is_same_file && (is_own || now->path.empty()))
         return std::unexpected(workspace_.say(
-            {"This run cannot be written into that file without losing its comments or variants. "
-             "Save it under another name.",
-             "这次运行无法在保留注释和变体的前提下写入该文件。请另存为其他名称。"}));
+            "This run cannot be written into that file without losing its comments or variants. "
+            "Save it under another name."));
     if (now->path.empty()) {
         const Position at = workspace_.playback()->position();
         text = with_moment(portable_text(now.get(), workspace_.recording()), workspace_.recording(),

@@ -154,8 +154,7 @@ void ScenarioEditor::offerCompletions(bool is_asked) {
     for (const sim::Completions::Choice& choice : found.choices) {
         QStringList notes{toQt(choice.help)};
         if (notes.front().endsWith(u'.')) notes.front().chop(1);
-        if (!choice.fallback.empty())
-            notes << workspace_.say({"default %1", "默认 %1"}).arg(toQt(choice.fallback));
+        if (!choice.fallback.empty()) notes << workspace_.say("default {}", toQt(choice.fallback));
         auto* item = new QStandardItem(toQt(choice.text) + u' ' + notes.join(u", "_s));
         item->setData(toQt(choice.text));
         item->setToolTip(literalToolTip(item->text()));

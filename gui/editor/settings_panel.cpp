@@ -64,15 +64,13 @@ SettingsPanel::SettingsPanel(Workspace& workspace, Editing& editing, QWidget* pa
 }
 
 void SettingsPanel::retranslate() {
-    filter_->setPlaceholderText(
-        workspace_.say({"Find any setting by its name or meaning", "按名称或含义查找任意配置"}));
+    filter_->setPlaceholderText(workspace_.say("Find any setting by its name or meaning"));
     filter_->setAccessibleName(filter_->placeholderText());
-    name_->setPlaceholderText(workspace_.say({"Name", "名称"}));
-    name_->setAccessibleName(
-        workspace_.say({"Name of a new topic or client", "新主题或客户端的名称"}));
-    adders_[0]->setText(workspace_.say({"+ Topic", "+ 主题"}));
-    adders_[1]->setText(workspace_.say({"+ Producer", "+ 生产者"}));
-    adders_[2]->setText(workspace_.say({"+ Consumer", "+ 消费者"}));
+    name_->setPlaceholderText(workspace_.say("Name"));
+    name_->setAccessibleName(workspace_.say("Name of a new topic or client"));
+    adders_[0]->setText(workspace_.say("+ Topic"));
+    adders_[1]->setText(workspace_.say("+ Producer"));
+    adders_[2]->setText(workspace_.say("+ Consumer"));
     fill();
 }
 
@@ -138,7 +136,7 @@ void SettingsPanel::addSection(QBoxLayout& column, const sim::SettingSection& se
     column.addLayout(head);
     head->addWidget(wrapped(toQt(section.title), u"title"_s), 1);
     if (!section.removal.empty()) {
-        auto* remove = new QPushButton(workspace_.say({"Remove", "移除"}));
+        auto* remove = new QPushButton(workspace_.say("Remove"));
         remove->setObjectName(u"remove:"_s +
                               toQt(section.removal).section(u'=', 0, 0).remove(u'"'));
         remove->setAccessibleName(remove->text() + u": "_s + toQt(section.title));
@@ -193,14 +191,10 @@ void SettingsPanel::fill() {
         settings_form(draft, fromQt(filter_->text()), workspace_.language());
     for (const sim::SettingSection& section : form.sections) addSection(*column, section);
     if (form.omitted > 0)
-        column->addWidget(wrapped(workspace_
-                                      .say({"%1 more. Type a name above to find them.",
-                                            "还有 %1 项。在上方输入名称即可查找。"})
-                                      .arg(form.omitted),
-                                  u"quiet"_s));
-    if (form.sections.empty() && editing_.errors().empty())
         column->addWidget(wrapped(
-            workspace_.say({"No modeled setting matches.", "没有匹配的已建模配置。"}), u"quiet"_s));
+            workspace_.say("{} more. Type a name above to find them.", form.omitted), u"quiet"_s));
+    if (form.sections.empty() && editing_.errors().empty())
+        column->addWidget(wrapped(workspace_.say("No modeled setting matches."), u"quiet"_s));
     column->addStretch();
     scroll_->setWidget(page);
     page->show();

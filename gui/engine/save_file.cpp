@@ -47,15 +47,12 @@ FileKind kindOnDisk(const QString& path) {
 SaveResult checkReplaceable(const QString& path, FileKind kind, std::string_view language) {
     const FileKind existing = kindOnDisk(path);
     if (existing == FileKind::output || existing == kind) return {};
-    sim::scene::Bilingual why{"Not saved: %1 contains a scenario. Choose another file name.",
-                              "未保存：%1 是场景文件，请换一个文件名。"};
+    Translatable why = msg("Not saved: {} contains a scenario. Choose another file name.");
     if (existing == FileKind::lesson)
-        why = {"Not saved: %1 contains a lesson. Choose another file name.",
-               "未保存：%1 是课程文件，请换一个文件名。"};
+        why = msg("Not saved: {} contains a lesson. Choose another file name.");
     if (existing == FileKind::trace)
-        why = {"Not saved: %1 contains a trace. Choose another file name.",
-               "未保存：%1 是轨迹文件，请换一个文件名。"};
-    return std::unexpected(toQt(why, language).arg(path));
+        why = msg("Not saved: {} contains a trace. Choose another file name.");
+    return std::unexpected(toQt(sim::Speech(language)(why, path)));
 }
 
 SaveResult saveFile(const QString& path, QByteArrayView bytes, FileKind kind,
@@ -64,8 +61,7 @@ SaveResult saveFile(const QString& path, QByteArrayView bytes, FileKind kind,
     const auto finished =
         sim::write_whole_file(fromQt(path), {bytes.data(), static_cast<std::size_t>(bytes.size())});
     if (finished) return {};
-    return std::unexpected(
-        toQt({"Not saved: %1", "未保存：%1"}, language).arg(toQt(finished.error())));
+    return std::unexpected(toQt(sim::Speech(language)(msg("Not saved: {}"), finished.error())));
 }
 
 SaveResult saveImage(const QString& path, const QImage& image, std::string_view language) {
@@ -73,11 +69,9 @@ SaveResult saveImage(const QString& path, const QImage& image, std::string_view 
     const QByteArray format = QFileInfo(path).suffix().toLower().toUtf8();
     if (format.isEmpty() || !encoded.open(QIODevice::WriteOnly) ||
         !image.save(&encoded, format.constData()))
-        return std::unexpected(
-            toQt({"Not saved: the extension of %1 is not a supported image format. Use .png.",
-                  "未保存：不支持 %1 的图片格式，请使用 .png。"},
-                 language)
-                .arg(path));
+        return std::unexpected(toQt(sim::Speech(language)(
+            msg("Not saved: the extension of {} is not a supported image format. Use .png."),
+            path)));
     return saveFile(path, encoded.data(), FileKind::output, language);
 }
 

@@ -16,9 +16,8 @@ inline bool showsResults(const Workspace& workspace) {
     return workspace.isOpen() && workspace.revealsAll() && !isTruncated(workspace.recording());
 }
 
-inline constexpr sim::scene::Bilingual truncated_notice{
-    "This trace file is truncated or damaged. Only its first part is shown, and there is no "
-    "verdict.",
-    "轨迹文件不完整或已损坏：只显示开头部分，不给出结论。"};
+inline constexpr Translatable truncated_notice =
+    msg("This trace file is truncated or damaged. Only its first part is shown, and there is no "
+        "verdict.");
 
 }  // namespace brokerscope::gui

@@ -25,9 +25,7 @@ const QString speed_key = QStringLiteral("hop_seconds");
 }  // namespace
 
 Workspace::Workspace(QObject* parent) : QObject(parent), theme_(&scene::light_theme()) {
-    const bool chinese = QLocale::system().language() == QLocale::Chinese;
-    const QString usual = chinese ? QStringLiteral("zh") : QStringLiteral("en");
-    language_ = settings_.text(language_key, usual) == QStringLiteral("zh") ? "zh" : "en";
+    language_ = sim::language_for(fromQt(settings_.text(language_key, QLocale::system().name())));
     theme_ = &scene::theme_named(fromQt(settings_.text(theme_key, QStringLiteral("light"))));
     reduced_motion_ = settings_.flag(motion_key, systemReducesMotion());
     connect(&engine_, &Engine::busyChanged, this, &Workspace::busyChanged);
@@ -281,7 +279,7 @@ void Workspace::setRevealsAll(bool reveals) {
 }
 
 void Workspace::setLanguage(const std::string& language, Keeps keeps) {
-    const std::string to = language == "zh" ? "zh" : "en";
+    const std::string to(sim::language_for(language));
     if (language_ == to) return;
     language_ = to;
     if (keeps == Keeps::for_good) settings_.set(language_key, toQt(to));

@@ -107,12 +107,15 @@ public:
     void setRevealsAll(bool reveals);
 
     // How it looks.
-    /// `en` or `zh`.
+    /// One of `sim::languages()`.
     const std::string& language() const { return language_; }
     /// A choice holds for the next start, too; what is `for_now` does not.
     enum class Keeps : bool { for_now, for_good };
     void setLanguage(const std::string& language, Keeps keeps = Keeps::for_good);
-    QString say(const sim::scene::Bilingual& words) const { return toQt(words.in(language_)); }
+    template <class... Values>
+    QString say(sim::PatternFor<Values...> pattern, const Values&... values) const {
+        return toQt(sim::Speech(language_)(pattern, values...));
+    }
     const sim::scene::Theme& theme() const { return *theme_; }
     /// `light`, `dark`, `projector`.
     void setTheme(const std::string& name, Keeps keeps = Keeps::for_good);

@@ -50,26 +50,25 @@ ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sour
       complaint_(plainLabel(this)) {
     setObjectName(u"exportDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(web_page ? workspace.say({"Export web page", "保存为网页"})
-                            : workspace.say({"Export image", "导出图片"}));
+    setWindowTitle(web_page ? workspace.say("Export web page") : workspace.say("Export image"));
     what_->setObjectName(u"exportWhat"_s);
-    what_->addItems({workspace.say({"Whole window", "整个窗口"}), workspace.say({"Stage", "舞台"}),
-                     workspace.say({"Space-time diagram", "时空图"})});
+    what_->addItems({workspace.say("Whole window"), workspace.say("Stage"),
+                     workspace.say("Space-time diagram")});
     what_->setCurrentIndex(stage);
     if (sources_.sandbox) what_->setMaxCount(space_time);
     // Only of a disk that is looked at is anything known.
     if (!sources_.sandbox && world.shows() == sim::View::disk) {
-        what_->addItem(workspace.say({"Disk", "磁盘"}));
+        what_->addItem(workspace.say("Disk"));
         what_->setCurrentIndex(disk);
     }
     form_->setObjectName(u"exportForm"_s);
-    form_->addItems({u"PNG"_s, workspace.say({"PNG (2× resolution)", "PNG，两倍精细"}), u"SVG"_s,
-                     workspace.say({"HTML (playable web page)", "可播放的 HTML 网页"})});
+    form_->addItems({u"PNG"_s, workspace.say("PNG (2× resolution)"), u"SVG"_s,
+                     workspace.say("HTML (playable web page)")});
     file_->setObjectName(u"exportFile"_s);
     complaint_->setObjectName(u"fail"_s);
     complaint_->setWordWrap(true);
     complaint_->hide();
-    auto* button = new QPushButton(workspace.say({"Export", "保存"}), this);
+    auto* button = new QPushButton(workspace.say("Export"), this);
     button->setObjectName(u"exportSave"_s);
     button->setDefault(true);
 
@@ -82,17 +81,15 @@ ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sour
         form_->setCurrentIndex(page);
         auto* use = new QLabel(
             workspace.say(
-                {"The page plays offline in any browser. You can host it or send it as a file.",
-                 "任何浏览器都能播放，无需联网：放到学生能打开的地方，"
-                 "或直接发送。"}),
+                "The page plays offline in any browser. You can host it or send it as a file."),
             this);
         use->setWordWrap(true);
         rows->addRow(use);
     } else {
-        rows->addRow(workspace.say({"View", "内容"}), what_);
-        rows->addRow(workspace.say({"Format", "格式"}), form_);
+        rows->addRow(workspace.say("View"), what_);
+        rows->addRow(workspace.say("Format"), form_);
     }
-    rows->addRow(workspace.say({"File", "文件"}), fileRow(*file_, workspace, *this));
+    rows->addRow(workspace.say("File"), fileRow(*file_, workspace, *this));
     rows->addRow(complaint_);
     rows->addRow(button);
     resize(64 * grid, sizeHint().height());
@@ -138,7 +135,7 @@ void ExportDialog::tell(const QString& complaint) {
 }
 
 void ExportDialog::writePage(const QString& file) {
-    tell(workspace_.say({"Creating the page…", "正在生成网页……"}));
+    tell(workspace_.say("Creating the page…"));
     const QPointer<ExportDialog> alive(this);
     workspace_.engine().post(
         [make = sources_.page, file, language = workspace_.language()](const JobControl&) {

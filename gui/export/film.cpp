@@ -55,11 +55,8 @@ void Film::make(const QString& file, Stretch stretch) {
     QString folder = stem;
     for (int number = 2; QFileInfo::exists(folder); ++number) folder = stem + u"-%1"_s.arg(number);
     if (!QDir().mkdir(folder)) {
-        Q_EMIT failed(
-            workspace_
-                .say({"Could not create the folder %1 for the frames. Choose another location.",
-                      "无法创建存放帧的文件夹 %1，请换一个位置。"})
-                .arg(folder));
+        Q_EMIT failed(workspace_.say(
+            "Could not create the folder {} for the frames. Choose another location.", folder));
         return;
     }
     folder_ = QDir(folder);
@@ -77,10 +74,8 @@ void Film::drawOne() {
         next_.stop();
         folder_.removeRecursively();
         rest();
-        Q_EMIT failed(workspace_
-                          .say({"Could not write the frames to %1. Check the free disk space.",
-                                "无法写入 %1。"})
-                          .arg(folder_.path()));
+        Q_EMIT failed(workspace_.say("Could not write the frames to {}. Check the free disk space.",
+                                     folder_.path()));
         return;
     }
     Q_EMIT drawn(frames_);
@@ -144,13 +139,12 @@ void Film::finish(bool encoded) {
     QFile video(folder_.filePath(encodedName()));
     const QByteArray bytes =
         encoded && video.open(QIODevice::ReadOnly) ? video.readAll() : QByteArray();
-    SaveResult saved = std::unexpected(
-        workspace_.say({"ffmpeg failed: %1", "ffmpeg 未能生成影片：%1"}).arg(reason));
+    SaveResult saved = std::unexpected(workspace_.say("ffmpeg failed: {}", reason));
     if (!bytes.isEmpty() && bytes.size() == video.size())
         saved = saveFile(file_, bytes, FileKind::output, workspace_.language());
     if (!saved) {
-        Q_EMIT failed(workspace_.say({"%1\nThe frames were kept in %2.", "%1\n各帧保留在 %2。"})
-                          .arg(saved.error(), folder_.path()));
+        Q_EMIT failed(
+            workspace_.say("{}\nThe frames were kept in {}.", saved.error(), folder_.path()));
         return;
     }
     folder_.removeRecursively();

@@ -51,7 +51,7 @@ FilmDialog::FilmDialog(Workspace& workspace, QWidget& picture, const QString& ti
       film_(workspace, [this] { return frame(); }, this) {
     setObjectName(u"filmDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(workspace.say({"Export video", "录制一段影片"}));
+    setWindowTitle(workspace.say("Export video"));
     from_->setObjectName(u"filmFrom"_s);
     to_->setObjectName(u"filmTo"_s);
     file_->setObjectName(u"filmFile"_s);
@@ -74,19 +74,17 @@ FilmDialog::FilmDialog(Workspace& workspace, QWidget& picture, const QString& ti
     file_->setText(QDir(folder.isEmpty() ? QDir::homePath() : folder).filePath(name + u".gif"_s));
 
     auto* hint =
-        new QLabel(workspace.say({"Records the current view at the current playback speed. The "
-                                  "file extension selects the format: .gif, .mp4 or .webm.",
-                                  "按窗口里的画面和播放速度录制。文件名决定格式："
-                                  ".gif、.mp4、.webm。"}),
+        new QLabel(workspace.say("Records the current view at the current playback speed. The "
+                                 "file extension selects the format: .gif, .mp4 or .webm."),
                    this);
     hint->setWordWrap(true);
     auto* rows = new QFormLayout(this);
     rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
     rows->setSpacing(grid);
     rows->addRow(hint);
-    rows->addRow(workspace.say({"From", "从"}), from_);
-    rows->addRow(workspace.say({"To", "到"}), to_);
-    rows->addRow(workspace.say({"File", "文件"}), fileRow(*file_, workspace, *this));
+    rows->addRow(workspace.say("From"), from_);
+    rows->addRow(workspace.say("To"), to_);
+    rows->addRow(workspace.say("File"), fileRow(*file_, workspace, *this));
     rows->addRow(state_);
     rows->addRow(make_);
     resize(64 * grid, sizeHint().height());
@@ -100,7 +98,7 @@ void FilmDialog::followFilm() {
     connect(&film_, &Film::drawn, this, [this](int frames) {
         const auto time =
             QString::fromStdString(sim::scene::clock_text(workspace_.playback()->time()));
-        tell(workspace_.say({"Rendering frame %1 (%2)…", "第 %1 帧，%2……"}).arg(frames).arg(time));
+        tell(workspace_.say("Rendering frame {} ({})…", frames, time));
     });
     connect(&film_, &Film::written, this, [this](const QString& file) {
         Q_EMIT written(file);
@@ -112,19 +110,15 @@ void FilmDialog::followFilm() {
     });
     connect(&film_, &Film::framesLeft, this, [this](const QString& folder, const QString& command) {
         setDrawing(false);
-        tell(
-            workspace_
-                .say(
-                    {"ffmpeg is not installed. The frames are in %1. Install ffmpeg, then run:\n%2",
-                     "没有安装 ffmpeg。图片在 %1，用这条命令生成影片：\n%2"})
-                .arg(folder, command));
+        tell(workspace_.say(
+            "ffmpeg is not installed. The frames are in {}. Install ffmpeg, then run:\n{}", folder,
+            command));
     });
 }
 
 void FilmDialog::setDrawing(bool drawing) {
     for (QWidget* field : {from_, to_, file_}) field->setEnabled(!drawing);
-    make_->setText(drawing ? workspace_.say({"Cancel", "停止"})
-                           : workspace_.say({"Export", "开始录制"}));
+    make_->setText(drawing ? workspace_.say("Cancel") : workspace_.say("Export"));
     drawing_ = drawing;
 }
 
@@ -139,12 +133,10 @@ void FilmDialog::begin() {
     const auto to = instantIn(*to_);
     if (!from || !to || *from >= *to)
         return tell(
-            workspace_.say({"Enter times such as 0.5s and 3s. From must be earlier than To.",
-                            "“从”和“到”是时刻，例如 0.5s 和 3s，前者要更早。"}));
+            workspace_.say("Enter times such as 0.5s and 3s. From must be earlier than To."));
     const QString file = file_->text().trimmed();
     if (QFileInfo(file).suffix().isEmpty())
-        return tell(workspace_.say({"The file name needs an extension: .gif, .mp4 or .webm.",
-                                    "文件名需要扩展名：.gif、.mp4 或 .webm。"}));
+        return tell(workspace_.say("The file name needs an extension: .gif, .mp4 or .webm."));
     QDir().mkpath(QFileInfo(file).absolutePath());
     setDrawing(true);
     film_.make(file, {*from, *to});

@@ -24,15 +24,13 @@ QWidget* StartPage::makeTracks() {
         const bool is_chosen = &track == shown_track(library_.course, progress_.track);
         auto* card = new CardButton(toQt("track-" + track.id), toQt(is_chosen ? "next" : "card"));
         const QString title = toQt(track.title.in(language));
-        card->setAccessibleName(title +
-                                (is_chosen ? workspace_.say({", chosen", "，已选"}) : QString()));
+        card->setAccessibleName(title + (is_chosen ? workspace_.say(", chosen") : QString()));
         auto* words = new QVBoxLayout(card);
         words->addWidget(wrapped(title, QStringLiteral("heading"), card));
         words->addWidget(wrapped(toQt(track.summary.in(language)), QStringLiteral("quiet"), card));
         words->addStretch();
-        words->addWidget(wrapped(
-            workspace_.say({"%1 min", "%1 分钟"}).arg(schedule_of(library_, track.id).back()),
-            QStringLiteral("quiet"), card));
+        words->addWidget(wrapped(workspace_.say("{} min", schedule_of(library_, track.id).back()),
+                                 QStringLiteral("quiet"), card));
         connect(card, &QPushButton::clicked, this,
                 [this, id = toQt(is_chosen ? "" : track.id)] { Q_EMIT trackWanted(id); });
         cards->addWidget(card, place / columns, place % columns);
@@ -68,22 +66,19 @@ QWidget* StartPage::makeModules() {
         const QString discuss = toQt(module.discuss.in(language));
         QString title = toQt(fmt::format("{}  {}", ++number, module.title.in(language)));
         if (!discuss.isEmpty())
-            title += workspace_.say({" · %1–%2 min", " · %1–%2 分钟"})
-                         .arg(starts[number - 1])
-                         .arg(starts[number]);
+            title += workspace_.say(" · {}–{} min", starts[number - 1], starts[number]);
         column->addSpacing(2 * grid);
         column->addWidget(wrapped(title, QStringLiteral("quiet"), all));
         column->addWidget(
             wrapped(toQt(module.question.in(language)), QStringLiteral("heading"), all));
         column->addWidget(makeRows(module.lessons));
         if (!discuss.isEmpty())
-            column->addWidget(wrapped(workspace_.say({"Discuss: ", "讨论："}) + discuss, {}, all));
+            column->addWidget(wrapped(workspace_.say("Discuss: ") + discuss, {}, all));
         column->addWidget(makeRows(module.labs));
         if (module.further.empty()) continue;
         auto* fold = new QToolButton(all);
         fold->setObjectName(toQt("optional-" + module.id));
-        fold->setText(
-            workspace_.say({"Optional lessons (%1)", "选学（%1 课）"}).arg(module.further.size()));
+        fold->setText(workspace_.say("Optional lessons ({})", module.further.size()));
         fold->setCheckable(true);
         column->addWidget(fold, 0, Qt::AlignLeft);
         QWidget* optional = makeRows(module.further);

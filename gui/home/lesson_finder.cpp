@@ -27,8 +27,7 @@ LessonFinder::LessonFinder(const Workspace& workspace, const sim::lesson::Librar
       column_(new QVBoxLayout(this)) {
     column_->setContentsMargins(0, 0, 0, 0);
     column_->setSpacing(grid);
-    auto* question =
-        wrapped(workspace_.say({"What do you want to learn?", "你想弄懂什么？"}), {}, this);
+    auto* question = wrapped(workspace_.say("What do you want to learn?"), {}, this);
     question->setProperty("kind", QStringLiteral("lead"));
     question->setAlignment(Qt::AlignHCenter);
     column_->addWidget(question);
@@ -37,8 +36,7 @@ LessonFinder::LessonFinder(const Workspace& workspace, const sim::lesson::Librar
     asked_->setClearButtonEnabled(true);
     asked_->setAccessibleName(question->text());
     asked_->setPlaceholderText(
-        workspace_.say({"Ask a question, such as: why did a message arrive twice?",
-                        "用自己的话问：消息为什么重复？"}));
+        workspace_.say("Ask a question, such as: why did a message arrive twice?"));
     column_->addWidget(asked_);
     connect(asked_, &QLineEdit::textChanged, this, &LessonFinder::find);
     connect(asked_, &QLineEdit::returnPressed, this, [this] {
@@ -78,9 +76,8 @@ void LessonFinder::find() {
         rows->addWidget(row);
     }
     if (lessons_.empty())
-        rows->addWidget(
-            wrapped(workspace_.say({"No lessons match your search.", "没有包含这些词的课。"}),
-                    QStringLiteral("quiet"), found_));
+        rows->addWidget(wrapped(workspace_.say("No lessons match your search."),
+                                QStringLiteral("quiet"), found_));
     column_->addWidget(found_);
     found_->show();
 }

@@ -29,8 +29,7 @@ LessonSign::State stateOf(const Lesson& lesson, const sim::lesson::Progress& pro
 
 QString minutesOf(const Lesson& lesson, const Workspace& workspace) {
     const QString number = QString::number(lesson.minutes);
-    return (lesson.lab ? workspace.say({"Lab · ", "实验 · "}) : QString()) + number +
-           workspace.say({" min", " 分钟"});
+    return (lesson.lab ? workspace.say("Lab · ") : QString()) + number + workspace.say(" min");
 }
 
 namespace {
@@ -57,9 +56,9 @@ CardButton* lessonRow(const Lesson& lesson, LessonSign::State state, bool next,
     const QString title = toQt(lesson.title.in(workspace.language()));
     QString spoken = title + QStringLiteral(", ") + minutesOf(lesson, workspace);
     if (state == LessonSign::State::finished)
-        spoken += workspace.say({", completed", "，已完成"});
+        spoken += workspace.say(", completed");
     else if (state == LessonSign::State::begun)
-        spoken += workspace.say({", in progress", "，已开始"});
+        spoken += workspace.say(", in progress");
     row->setAccessibleName(spoken);
     row->setAccessibleDescription(toQt(lesson.question.in(workspace.language())));
     auto* cells = new QHBoxLayout(row);
@@ -69,7 +68,7 @@ CardButton* lessonRow(const Lesson& lesson, LessonSign::State state, bool next,
     cells->addWidget(new LessonSign(state, next, workspace.theme(), row));
     cells->addLayout(wordsOf(lesson, title, next, workspace, row), 1);
     if (next) {
-        auto* word = new QLabel(workspace.say({"up next", "接下来"}), row);
+        auto* word = new QLabel(workspace.say("up next"), row);
         word->setObjectName(QStringLiteral("title"));
         word->setAttribute(Qt::WA_TransparentForMouseEvents);
         cells->addWidget(word);

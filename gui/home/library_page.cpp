@@ -82,21 +82,21 @@ LibraryPage::LibraryPage(Workspace& workspace, const sim::lesson::Glossary& glos
     top->setSpacing(2 * grid);
     auto* back = new QToolButton(this);
     back->setObjectName(QStringLiteral("doors-back"));
-    back->setText(QStringLiteral("← ") + workspace_.say({"Home", "首页"}));
+    back->setText(QStringLiteral("← ") + workspace_.say("Home"));
     connect(back, &QToolButton::clicked, this, &LibraryPage::backWanted);
-    auto* title = new QLabel(workspace_.say({"Library", "场景库"}), this);
+    auto* title = new QLabel(workspace_.say("Library"), this);
     title->setObjectName(QStringLiteral("heading"));
     search_ = new QLineEdit(this);
     search_->setObjectName(QStringLiteral("library-search"));
-    search_->setPlaceholderText(workspace_.say({"Search", "搜索"}));
+    search_->setPlaceholderText(workspace_.say("Search"));
     search_->setAccessibleName(search_->placeholderText());
     search_->setClearButtonEnabled(true);
     search_->setMinimumWidth(30 * grid);
     concepts_ = new ChoiceBox(this);
     concepts_->setObjectName(QStringLiteral("library-concepts"));
-    concepts_->setAccessibleName(workspace_.say({"Filter by concept", "涉及的概念"}));
-    concepts_->addItem(workspace_.say({"All concepts", "所有概念"}), QString());
-    paused_ = new QCheckBox(workspace_.say({"Start paused", "打开后先暂停"}), this);
+    concepts_->setAccessibleName(workspace_.say("Filter by concept"));
+    concepts_->addItem(workspace_.say("All concepts"), QString());
+    paused_ = new QCheckBox(workspace_.say("Start paused"), this);
     paused_->setObjectName(QStringLiteral("library-paused"));
     paused_->setChecked(workspace_.settings().flag(QStringLiteral("library/paused"), true));
     top->addWidget(back);
@@ -223,12 +223,10 @@ void LibraryPage::fill() {
         cells->addWidget(makeCard(card), row, column++);
     }
     if (group.empty())
-        cells->addWidget(
-            wrapped(cards_.empty() ? workspace_.say({"Reading the library…", "正在读取场景库……"})
-                                   : workspace_.say({"No scenarios match your search.",
-                                                     "没有包含这些词的场景。"}),
-                    QStringLiteral("quiet"), page),
-            0, 0, 1, columns_);
+        cells->addWidget(wrapped(cards_.empty() ? workspace_.say("Reading the library…")
+                                                : workspace_.say("No scenarios match your search."),
+                                 QStringLiteral("quiet"), page),
+                         0, 0, 1, columns_);
     cells->setRowStretch(row + 1, 1);
     scroll_->setWidget(page);
 }

@@ -128,38 +128,34 @@ const Lesson* StartPage::nextLesson() const {
 QWidget* StartPage::makeCourseDoor() {
     auto* door = new QFrame;
     auto* column = doorColumn(door);
-    column->addWidget(styled(wrapped(workspace_.say({"Course", "课程"}), {}, door), "big"));
+    column->addWidget(styled(wrapped(workspace_.say("Course"), {}, door), "big"));
     column->addWidget(styled(
         wrapped(workspace_.say(
-                    {"A series of short lessons. Predict what will happen, then watch it happen.",
-                     "一条由短课组成的路。每课先问你会发生什么，再演示给你看。"}),
+                    "A series of short lessons. Predict what will happen, then watch it happen."),
                 {}, door),
         "lead"));
     const std::vector<const Lesson*> lessons = inOrder(library_, progress_.track);
     const auto done = std::ranges::count_if(
         lessons, [&](const Lesson* lesson) { return progress_.finished(lesson->id); });
     column->addWidget(
-        wrapped(workspace_.say({"%1 of %2 core lessons completed", "已完成 %1 / %2 节主干课"})
-                    .arg(done)
-                    .arg(lessons.size()),
+        wrapped(workspace_.say("{} of {} core lessons completed", done, lessons.size()),
                 QStringLiteral("quiet"), door));
     column->addStretch();
     const Lesson* next = nextLesson();
     if (next != nullptr) {
         const bool begun = stateOf(*next, progress_) == LessonSign::State::begun;
         const bool again = progress_.finished(next->id);
-        column->addWidget(wrapped(
-            again       ? workspace_.say({"Course completed. Start again?", "全部学完，再来一遍？"})
-            : begun     ? workspace_.say({"In progress", "上次学到"})
-            : done == 0 ? workspace_.say({"First lesson", "第一课"})
-                        : workspace_.say({"Next lesson", "下一课"}),
-            QStringLiteral("quiet"), door));
+        column->addWidget(wrapped(again       ? workspace_.say("Course completed. Start again?")
+                                  : begun     ? workspace_.say(msg("a lesson", "In progress"))
+                                  : done == 0 ? workspace_.say("First lesson")
+                                              : workspace_.say("Next lesson"),
+                                  QStringLiteral("quiet"), door));
         const QString title = toQt(next->title.in(workspace_.language()));
         auto* name = wrapped(title + QStringLiteral("  ·  ") + minutesOf(*next, workspace_),
                              QStringLiteral("heading"), door);
         column->addWidget(name);
-        auto* go = new QPushButton(
-            begun ? workspace_.say({"Continue", "继续"}) : workspace_.say({"Start", "开始"}), door);
+        auto* go =
+            new QPushButton(begun ? workspace_.say("Continue") : workspace_.say("Start"), door);
         go->setObjectName(QStringLiteral("next-lesson"));
         go->setProperty("kind", QStringLiteral("go"));
         go->setAutoDefault(true);
@@ -168,8 +164,7 @@ QWidget* StartPage::makeCourseDoor() {
                 [this, id = toQt(next->id)] { Q_EMIT lessonWanted(id); });
         column->addWidget(go);
     }
-    auto* path =
-        new QPushButton(workspace_.say({"Tracks, lessons and labs", "学习路线、课程与实验"}), door);
+    auto* path = new QPushButton(workspace_.say("Tracks, lessons and labs"), door);
     path->setObjectName(QStringLiteral("door-course"));
     path->setProperty("kind", QStringLiteral("path"));
     path->setAutoDefault(true);
@@ -181,16 +176,14 @@ QWidget* StartPage::makeCourseDoor() {
 QWidget* StartPage::makeLibraryDoor() {
     auto* door = new QFrame;
     auto* column = doorColumn(door);
-    column->addWidget(styled(wrapped(workspace_.say({"Library", "场景库"}), {}, door), "big"));
+    column->addWidget(styled(wrapped(workspace_.say("Library"), {}, door), "big"));
     column->addWidget(styled(
-        wrapped(workspace_.say({"Ready-made failure scenarios. Open one, pause it anywhere, inject "
-                                "your own faults and compare runs.",
-                                "正在运行、出错和恢复的集群。打开一个，随时停下，用自己的方式"
-                                "弄坏它，再作比较。"}),
+        wrapped(workspace_.say("Ready-made failure scenarios. Open one, pause it anywhere, inject "
+                               "your own faults and compare runs."),
                 {}, door),
         "lead"));
     column->addStretch();
-    auto* open = new QPushButton(workspace_.say({"Browse scenarios", "进去看看"}), door);
+    auto* open = new QPushButton(workspace_.say("Browse scenarios"), door);
     open->setObjectName(QStringLiteral("door-library"));
     open->setProperty("kind", QStringLiteral("look"));
     open->setAutoDefault(true);
@@ -213,8 +206,7 @@ QWidget* StartPage::makeStartPage() {
     if (workspace_.isOpen()) {
         auto* back = new QToolButton(inside);
         back->setObjectName(QStringLiteral("world-back"));
-        back->setText(QStringLiteral("← ") +
-                      workspace_.say({"Back to the open scenario", "返回当前场景"}));
+        back->setText(QStringLiteral("← ") + workspace_.say("Back to the open scenario"));
         connect(back, &QToolButton::clicked, this, &StartPage::worldWanted);
         column->addWidget(back, 0, Qt::AlignLeft);
     }
@@ -249,11 +241,11 @@ QWidget* StartPage::makeCourse() {
     auto* top = new QHBoxLayout;
     auto* back = new QToolButton(inside);
     back->setObjectName(QStringLiteral("doors-back"));
-    back->setText(QStringLiteral("← ") + workspace_.say({"Home", "首页"}));
+    back->setText(QStringLiteral("← ") + workspace_.say("Home"));
     connect(back, &QToolButton::clicked, this, &StartPage::showStartPage);
     top->addWidget(back);
     const QString name = toQt(library_.course.title.in(language));
-    auto* title = plainLabel(inside, name.isEmpty() ? workspace_.say({"Course", "课程"}) : name);
+    auto* title = plainLabel(inside, name.isEmpty() ? workspace_.say("Course") : name);
     title->setObjectName(QStringLiteral("heading"));
     top->addWidget(title);
     top->addStretch();

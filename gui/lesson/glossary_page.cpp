@@ -6,8 +6,6 @@
 
 namespace brokerscope::gui {
 
-using sim::scene::Bilingual;
-
 GlossaryPage::GlossaryPage(Workspace& workspace, const sim::lesson::Glossary& glossary,
                            QWidget* parent)
     : QDialog(parent), workspace_(workspace), glossary_(glossary) {
@@ -30,8 +28,8 @@ GlossaryPage::GlossaryPage(Workspace& workspace, const sim::lesson::Glossary& gl
 }
 
 void GlossaryPage::refresh() {
-    setWindowTitle(workspace_.say(Bilingual{"Glossary", "术语表"}));
-    wanted_->setPlaceholderText(workspace_.say(Bilingual{"Search terms", "查找术语"}));
+    setWindowTitle(workspace_.say("Glossary"));
+    wanted_->setPlaceholderText(workspace_.say("Search terms"));
     wanted_->setAccessibleName(wanted_->placeholderText());
     page_->setAccessibleName(windowTitle());
     const QString wanted = wanted_->text().trimmed();

@@ -22,7 +22,7 @@ void LessonPanel::show_run(const Run& run, bool forgets) {
 
 void LessonPanel::add_branch(const Run& run, bool is_solution) {
     if (is_solution)
-        workspace_.addBranch(run, fromQt(workspace_.say({"a solution", "一种解法"})), "solution");
+        workspace_.addBranch(run, fromQt(workspace_.say("a solution")), "solution");
     else
         workspace_.addBranch(run, branchName(), "set");
 }

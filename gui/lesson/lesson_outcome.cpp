@@ -15,14 +15,12 @@ namespace brokerscope::gui {
 
 using sim::lesson::Phase;
 using sim::lesson::Screen;
-using sim::scene::Bilingual;
 
 namespace {
 
-constexpr Bilingual how_to_act{
+constexpr Translatable how_to_act = msg(
     "Choose a moment with the timeline or the ← and → keys. Then pick a fault above the stage, and "
-    "click its target.",
-    "用时间线或 ← 和 → 键选好时刻，在舞台上方选一种故障，再点击目标。"};
+    "click its target.");
 
 QString coloured(const QString& text, QColor colour) {
     return QStringLiteral("<span style=\"color:%1\"><b>%2</b></span>").arg(colour.name(), text);
@@ -34,7 +32,7 @@ QString coloured(const QString& text, QColor colour) {
 QString LessonView::tableOf(const Screen& screen) const {
     const QString cell = QStringLiteral("<td align=right>&nbsp;&nbsp;%1</td>");
     QString lines = QStringLiteral("<tr><td></td><td></td>%1%2<td></td></tr>")
-                        .arg(cell.arg(say({"before", "原来"})), cell.arg(say({"now", "现在"})));
+                        .arg(cell.arg(workspace_.say("before")), cell.arg(workspace_.say("now")));
     for (const sim::lesson::FigureRow& row : screen.figures) {
         if (row.line != screen.figures.front().line) break;
         lines +=
@@ -78,9 +76,9 @@ void LessonView::showOutcome(const Screen& screen) {
         return;
     }
     // A column a figure: two rows of values, however many figures there are.
-    QString names = QStringLiteral("<tr><td>%1</td>").arg(say({"final result", "最终"}));
-    QString first = QStringLiteral("<tr><td>%1</td>").arg(say({"left", "左"}));
-    QString second = QStringLiteral("<tr><td>%1</td>").arg(say({"right", "右"}));
+    QString names = QStringLiteral("<tr><td>%1</td>").arg(workspace_.say("final result"));
+    QString first = QStringLiteral("<tr><td>%1</td>").arg(workspace_.say("left"));
+    QString second = QStringLiteral("<tr><td>%1</td>").arg(workspace_.say("right"));
     const QString cell = QStringLiteral("<td align=right>&nbsp;&nbsp;%1</td>");
     for (const sim::lesson::FigureRow& row : screen.figures) {
         names += cell.arg(toQt(row.name).toHtmlEscaped());
@@ -104,13 +102,13 @@ void LessonView::showChallenge(const Screen& screen, const LessonNote& note) {
     if (!screen.tries) return;
     const std::string searching = fromQt(note.exploring);
     const std::string& language = workspace_.language();
-    setText(side_,
-            html(sim::lesson::challenge_lines(
-                screen,
-                fromQt(say(how_to_act) + (screen.is_lab ? QString()
-                                                        : say({" Press N if it cannot be done.",
-                                                               "认为做不到就按 N。"}))),
-                exploring ? &searching : nullptr, language)));
+    setText(
+        side_,
+        html(sim::lesson::challenge_lines(
+            screen,
+            fromQt(workspace_.say(how_to_act) +
+                   (screen.is_lab ? QString() : workspace_.say(" Press N if it cannot be done."))),
+            exploring ? &searching : nullptr, language)));
 }
 
 void LessonView::showEnd(const Screen& screen) {
@@ -119,19 +117,20 @@ void LessonView::showEnd(const Screen& screen) {
     // Both columns are used: below the sentence that stays in mind there is room.
     QString left;
     QString right;
-    const auto section = [&](QString& text, const Bilingual& title, const QString& body) {
-        if (!body.isEmpty()) text += QStringLiteral("<p><b>%1</b> %2</p>").arg(say(title), body);
+    const auto section = [&](QString& text, const Translatable& title, const QString& body) {
+        if (!body.isEmpty())
+            text += QStringLiteral("<p><b>%1</b> %2</p>").arg(workspace_.say(title), body);
     };
-    section(right, {"On a real cluster:", "在真实集群中："}, html(screen.signs));
+    section(right, msg("On a real cluster:"), html(screen.signs));
     const auto joined = [](const std::vector<std::string>& all) {
         QString words;
         for (const std::string& one : all)
             words += (words.isEmpty() ? QString() : QStringLiteral(", ")) + toQt(one);
         return words.toHtmlEscaped();
     };
-    section(left, {"Settings:", "配置："}, joined(screen.settings));
-    section(left, {"Log messages:", "日志会写："}, joined(screen.says));
-    section(right, {"≈ Simplified here:", "≈ 这里的简化："}, html(screen.simplified));
+    section(left, msg("Settings:"), joined(screen.settings));
+    section(left, msg("Log messages:"), joined(screen.says));
+    section(right, msg("≈ Simplified here:"), html(screen.simplified));
     setText(outcome_, left);
     setText(side_, right);
 }
@@ -144,31 +143,30 @@ void LessonView::showButtons(const Screen& screen, const LessonNote& note) {
         button->setAccessibleName(text);
         button->setVisible(visible);
     };
-    set(return_, say({"Back to lesson", "回到课程"}), screen.yours);
+    set(return_, workspace_.say("Back to lesson"), screen.yours);
     if (screen.stop_missing)
         setText(outcome_,
-                coloured(say({"After your change, the event this step waits for no longer happens.",
-                              "按你的改动，这一课要等的事件不会发生。"}),
+                coloured(workspace_.say(
+                             "After your change, the event this step waits for no longer happens."),
                          accentOf(workspace_.theme())));
     const bool trying = screen.tries && screen.phase == Phase::trying;
-    set(again_, say({"Start over", "从头再试"}), trying);
+    set(again_, workspace_.say("Start over"), trying);
     again_->setEnabled(screen.attempts > 0);
-    set(leave_, say({"Skip", "跳过"}), trying);
-    set(stop_, say({"Stop search", "停止搜索"}), exploring);
-    set(hint_, say({"Hint (%1)", "提示（%1）"}).arg(screen.hints_left),
+    set(leave_, workspace_.say("Skip"), trying);
+    set(stop_, workspace_.say("Stop search"), exploring);
+    set(hint_, workspace_.say("Hint ({})", screen.hints_left),
         screen.hints_left > 0 && (screen.phase == Phase::asking || screen.phase == Phase::trying));
-    set(impossible_, say({"It cannot be done", "这做不到"}),
-        screen.may_say_impossible && !exploring);
-    set(back_, say({"Back", "返回"}), screen.can_go_back);
-    set(course_, say({"Course", "课程目录"}), over);
-    set(practise_, say({"Practice with new numbers", "换一组数据再练"}), over && !screen.is_lab);
-    set(next_, say({"Next lesson", "下一课"}), over && !note.next_title.isEmpty());
+    set(impossible_, workspace_.say("It cannot be done"), screen.may_say_impossible && !exploring);
+    set(back_, workspace_.say("Back"), screen.can_go_back);
+    set(course_, workspace_.say("Course"), over);
+    set(practise_, workspace_.say("Practice with new numbers"), over && !screen.is_lab);
+    set(next_, workspace_.say("Next lesson"), over && !note.next_title.isEmpty());
     next_->setToolTip(literalToolTip(note.next_title));
-    Bilingual on{"Next", "继续"};
-    if (screen.phase == Phase::going) on = {"Jump ahead", "跳到下一处"};
-    if (screen.being_judged) on = {"Show result", "看结果"};
+    Translatable on = msg("Next");
+    if (screen.phase == Phase::going) on = msg("Jump ahead");
+    if (screen.being_judged) on = msg("Show result");
     // Greyed while an answer or an act is waited for, so that it never moves.
-    set(go_on_, say(on), !over && !screen.yours && !submit_->isVisibleTo(this));
+    set(go_on_, workspace_.say(on), !over && !screen.yours && !submit_->isVisibleTo(this));
     go_on_->setEnabled(screen.can_go_on && (!trying || screen.being_judged));
     keepPlaces();
 }

@@ -141,18 +141,16 @@ void LessonPanel::saveProgress() {
     // A damaged file may still hold a student's answers.
     const bool replaceable = lesson::back_up_unreadable_progress(fromQt(path));
     if (existed && !QFile::exists(path))
-        report(workspace_
-                   .say({"Your saved progress could not be read. It was kept as a .bak file in %1.",
-                         "无法读取已保存的进度，原文件已作为 .bak 文件保留在 %1。"})
-                   .arg(settingsFolder()));
+        report(workspace_.say(
+            "Your saved progress could not be read. It was kept as a .bak file in {}.",
+            settingsFolder()));
     const bool saved =
         replaceable && saveFile(path, progress_.to_json(), FileKind::output, workspace_.language());
     if (!saved && !progress_failure_shown_)
-        report(workspace_
-                   .say({"Your progress could not be saved to %1. Check its permissions and the "
-                         "free disk space.",
-                         "无法把进度保存到 %1，请检查权限和磁盘空间。"})
-                   .arg(path));
+        report(
+            workspace_.say("Your progress could not be saved to {}. Check its permissions and the "
+                           "free disk space.",
+                           path));
     progress_failure_shown_ = !saved;
 }
 
@@ -165,13 +163,12 @@ void LessonPanel::chooseTrack(const QString& id) {
 void LessonPanel::askForStudent(const std::function<void()>& then) {
     auto* dialog = new QInputDialog(window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace_.say({"Student ID", "学号"}));
+    dialog->setWindowTitle(workspace_.say("Student ID"));
     dialog->setLabelText(
-        workspace_.say({"Your student ID selects your variant of each lab.\nA lab counts only for "
-                        "the ID with which you did it.",
-                        "学号用来选定每个实验的变体。\n实验只对做实验时所用的学号有效。"}));
-    dialog->setOkButtonText(workspace_.say({"OK", "确定"}));
-    dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
+        workspace_.say("Your student ID selects your variant of each lab.\nA lab counts only for "
+                       "the ID with which you did it."));
+    dialog->setOkButtonText(workspace_.say("OK"));
+    dialog->setCancelButtonText(workspace_.say("Cancel"));
     dialog->setTextValue(toQt(progress_.student));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, then](const QString& id) {
         progress_.student = fromQt(id.trimmed());
@@ -199,8 +196,7 @@ std::optional<QString> LessonPanel::addSavedAnswers(const std::string& text) {
     progress_ = std::move(*merged);
     saveProgress();
     Q_EMIT progressChanged();
-    return workspace_.say(
-        {"The saved answers were added to yours.", "已把保存的答案并入你的答案。"});
+    return workspace_.say("The saved answers were added to yours.");
 }
 
 void LessonPanel::eraseProgress() {
@@ -299,7 +295,7 @@ void LessonPanel::watchPlayback() {
 }
 
 std::string LessonPanel::branchName() const {
-    const std::string name = fromQt(workspace_.say({"yours", "我的尝试"}));
+    const std::string name = fromQt(workspace_.say("yours"));
     const std::size_t before = workspace_.branches().size();
     return before <= 1 ? name : fmt::format("{} {}", name, before);
 }

@@ -373,8 +373,8 @@ void LessonView::show(const LessonNote& note) {
     show(nothing, note);
     screen_.reset();
     setText(place_, {});
-    setText(caption_, note.preparing ? say({"Preparing the lesson…", "正在准备课程……"})
-                                     : note.error.toHtmlEscaped());
+    setText(caption_,
+            note.preparing ? workspace_.say("Preparing the lesson…") : note.error.toHtmlEscaped());
     go_on_->hide();
     back_->hide();
 }
@@ -391,9 +391,9 @@ void LessonView::fill() {
     const Screen& screen = *screen_;
     const LessonNote& note = note_;
     const QString where = screen.phase == Phase::finished
-                              ? say({"End", "结束"})
+                              ? workspace_.say("End")
                               : QStringLiteral("%1 / %2").arg(screen.step + 1).arg(screen.steps);
-    setText(place_, note.practising ? say({"Practice · ", "练习 · "}) + where : where);
+    setText(place_, note.practising ? workspace_.say("Practice · ") + where : where);
     QString caption = html(screen.caption);
     // The last line of a challenge is its goal.
     if (const qsizetype goal = caption.lastIndexOf(QLatin1Char('\n')); screen.tries && goal >= 0)
@@ -401,7 +401,7 @@ void LessonView::fill() {
                       .arg(caption.left(goal), QString::number(letters_), caption.mid(goal + 1));
     if (screen.phase == Phase::going && screen.question.empty())
         caption = QStringLiteral("<span style=\"color:%1\">%2</span>")
-                      .arg(colourOf(workspace_.theme().quiet).name(), say({"▶ Watch…", "▶ 看……"}));
+                      .arg(colourOf(workspace_.theme().quiet).name(), workspace_.say("▶ Watch…"));
     setText(caption_, caption);
     showQuestion(screen);
     showAnswers(screen);
@@ -415,20 +415,20 @@ void LessonView::fill() {
 void LessonView::showQuestion(const Screen& screen) {
     QString question = html(screen.question);
     if (screen.kind == QuestionKind::point && screen.phase == Phase::asking)
-        question += QStringLiteral("<br><span style=\"font-weight:normal;color:%1\">%2</span>")
-                        .arg(accentOf(workspace_.theme()).name(),
-                             say({"Click your answer in the diagram, or use Tab and Enter.",
-                                  "请在图中点击，或用 Tab 和 Enter 选择。"}));
+        question +=
+            QStringLiteral("<br><span style=\"font-weight:normal;color:%1\">%2</span>")
+                .arg(accentOf(workspace_.theme()).name(),
+                     workspace_.say("Click your answer in the diagram, or use Tab and Enter."));
     if (screen.kind == QuestionKind::several && screen.phase == Phase::asking)
         question += QStringLiteral("<br><span style=\"font-weight:normal\">%1</span>")
-                        .arg(say({"Select all that apply.", "可多选。"}));
+                        .arg(workspace_.say("Select all that apply."));
     setText(question_, question);
     QString hints;
     if (screen.phase != Phase::told)  // then they have done their work
         for (const Runs& hint : screen.hints)
             hints +=
                 QStringLiteral("%1%2 %3").arg(hints.isEmpty() ? QString() : QStringLiteral("<br>"),
-                                              say({"Hint:", "提示："}), html(hint));
+                                              workspace_.say("Hint:"), html(hint));
     setText(hints_, hints);
 }
 
@@ -462,11 +462,11 @@ void LessonView::showAnswers(const Screen& screen) {
     for (std::size_t i = 0; i < answer_buttons_.size(); ++i) {
         const sim::lesson::AnswerRow& row = screen.answers[i];
         QString spoken;
-        if (row.chosen) spoken = say({"your choice", "你的选择"});
-        if (told) spoken += row.right ? say({" correct", " 正确"}) : say({" incorrect", " 不对"});
+        if (row.chosen) spoken = workspace_.say("your choice");
+        if (told) spoken += row.right ? workspace_.say(" correct") : workspace_.say(" incorrect");
         QString text = toQt(sim::lesson::plain(row.text));
         if (told && i < note_.hands.size() && note_.hands[i] > 0)
-            text += say({"   · votes: %1", "   · %1 人"}).arg(note_.hands[i]);
+            text += workspace_.say("   · votes: {}", note_.hands[i]);
         answer_buttons_[i]->setLook({.text = text,
                                      .chosen = row.chosen,
                                      .told = told,
@@ -482,12 +482,12 @@ void LessonView::showAnswers(const Screen& screen) {
     const bool number = screen.kind == QuestionKind::number && !screen.question.empty();
     number_->setVisible(number && open);
     for (QPushButton* one : steps_) one->setVisible(number && open);
-    steps_[0]->setAccessibleName(say({"Decrease", "减一"}));
-    steps_[1]->setAccessibleName(say({"Increase", "加一"}));
+    steps_[0]->setAccessibleName(workspace_.say("Decrease"));
+    steps_[1]->setAccessibleName(workspace_.say("Increase"));
     number_->setAccessibleName(toQt(sim::lesson::plain(screen.question)));
     if (screen.step != step_) number_->forget();
     submit_->setVisible(open && (number || several));
-    submit_->setText(say({"Submit", "提交答案"}));
+    submit_->setText(workspace_.say("Submit"));
     allowSubmit();
 }
 

@@ -103,7 +103,6 @@ private:
     void placeOutcome(bool at_right);
     void setText(QLabel* label, const QString& html);
     QString html(const sim::lesson::Runs& runs) const;
-    QString say(const sim::scene::Bilingual& words) const { return workspace_.say(words); }
     void showQuestion(const sim::lesson::Screen& screen);
     void allowSubmit();
     void showAnswers(const sim::lesson::Screen& screen);

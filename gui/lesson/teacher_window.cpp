@@ -75,12 +75,12 @@ void TeacherWindow::hideEvent(QHideEvent* event) {
 }
 
 void TeacherWindow::refresh() {
-    setWindowTitle(say({"Teacher window", "教师窗口"}));
+    setWindowTitle(workspace_.say("Teacher window"));
     if (!isVisible()) return;
     const sim::lesson::LessonPlayer* player = lesson_.player();
     if (player == nullptr) {
         askForHands(nullptr, 0);
-        text_->setHtml(say({"Start a lesson to see its notes.", "打开课程后，这里会有备注。"}));
+        text_->setHtml(workspace_.say("Start a lesson to see its notes."));
         return;
     }
     if (!page_ || prepared_ != player->shared().get() || language_ != workspace_.language()) {
@@ -97,16 +97,17 @@ void TeacherWindow::refresh() {
         if (now + 1 < steps.size()) {
             const PageStep& next = steps[now + 1];
             html += QStringLiteral("<p><b>%1</b> %2</p>")
-                        .arg(say({"Next:", "接下来："}),
+                        .arg(workspace_.say("Next:"),
                              textOf(next.question.empty() ? next.text : next.question));
         }
     } else {
-        html += say({"End", "结束"}) + QStringLiteral("</p><p>%1</p>").arg(textOf(page_->takeaway));
+        html +=
+            workspace_.say("End") + QStringLiteral("</p><p>%1</p>").arg(textOf(page_->takeaway));
         html += countedHands();
     }
     if (!page_->notes.empty())
         html += QStringLiteral("<hr><p><b>%1</b> %2</p>")
-                    .arg(say({"Notes:", "备注："}), textOf(page_->notes));
+                    .arg(workspace_.say("Notes:"), textOf(page_->notes));
     text_->setHtml(html);
     askForHands(now < steps.size() ? &steps[now] : nullptr, now);
 }
@@ -127,19 +128,18 @@ QString TeacherWindow::told(const PageStep& step) const {
                             answer.right ? QStringLiteral("</b>") + why : why);
     }
     if (!answers.isEmpty()) html += QStringLiteral("<ol>%1</ol>").arg(answers);
-    if (step.number)
-        html += part(say({"Correct answer:", "正确答案："}), QString::number(*step.number));
+    if (step.number) html += part(workspace_.say("Correct answer:"), QString::number(*step.number));
     QString points;
     for (const std::string& point : step.points)
         points += (points.isEmpty() ? QString() : QStringLiteral(", ")) +
                   toQt(point).section(QLatin1Char(':'), 1).toHtmlEscaped();
-    html += part(say({"Correct answer:", "正确答案："}), points);
-    html += part(say({"Outcome:", "结果："}), textOf(step.reveal));
+    html += part(workspace_.say("Correct answer:"), points);
+    html += part(workspace_.say("Outcome:"), textOf(step.reveal));
     QString hints;
     for (const sim::lesson::Runs& hint : step.hints)
         hints += QStringLiteral("<li>%1</li>").arg(textOf(hint));
     if (!hints.isEmpty())
-        html += QStringLiteral("<p><b>%1</b></p><ul>%2</ul>").arg(say({"Hints:", "提示："}), hints);
+        html += QStringLiteral("<p><b>%1</b></p><ul>%2</ul>").arg(workspace_.say("Hints:"), hints);
     return html;
 }
 
@@ -149,8 +149,7 @@ void TeacherWindow::askForHands(const PageStep* step, std::size_t number) {
     hands_title_->setVisible(asks);
     hands_->setVisible(asks);
     hands_title_->setText(
-        say({"Enter the votes for each answer. The class sees them with the result.",
-             "每个答案的举手人数，揭晓时全班可见："}));
+        workspace_.say("Enter the votes for each answer. The class sees them with the result."));
     if (!asks || asked_ == number) return;
     asked_ = number;
     while (hands_rows_->rowCount() > 0) hands_rows_->removeRow(0);
@@ -186,9 +185,7 @@ QString TeacherWindow::countedHands() const {
         if (all > 0)
             rows += QStringLiteral("<li>%1<br><b>%2</b></li>")
                         .arg(textOf(step.question),
-                             say({"%1 of %2 votes were correct", "%2 人举手，%1 人答对"})
-                                 .arg(right)
-                                 .arg(all));
+                             workspace_.say("{} of {} votes were correct", right, all));
     }
     return rows.isEmpty() ? rows : QStringLiteral("<ol>%1</ol>").arg(rows);
 }

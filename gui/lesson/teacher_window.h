@@ -44,7 +44,6 @@ private:
     void askForHands(const sim::lesson::PageStep* step, std::size_t number);
     QString told(const sim::lesson::PageStep& step) const;
     QString countedHands() const;
-    QString say(const sim::scene::Bilingual& words) const { return workspace_.say(words); }
 
     Workspace& workspace_;
     LessonPanel& lesson_;

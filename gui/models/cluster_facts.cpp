@@ -11,8 +11,6 @@
 
 namespace brokerscope::gui {
 
-using sim::scene::Bilingual;
-
 namespace {
 
 /// Rows in the window's language.
@@ -23,15 +21,14 @@ public:
           view_(workspace.playback()->view()),
           names_(workspace.recording().names()) {}
 
-    QString say(Bilingual words) const { return workspace_.say(words); }
     QString name(trace::Name known) const { return toQt(names_.text(known)); }
     const sim::ClusterView& view() const { return view_; }
 
-    Fact& add(Bilingual what, const QString& value, std::string entity = {}) {
-        rows_.push_back({say(what), value, std::move(entity), trace::no_event, {}});
+    Fact& add(Translatable what, const QString& value, std::string entity = {}) {
+        rows_.push_back({workspace_.say(what), value, std::move(entity), trace::no_event, {}});
         return rows_.back();
     }
-    void add(Bilingual what, std::int64_t value) { add(what, QString::number(value)); }
+    void add(Translatable what, std::int64_t value) { add(what, QString::number(value)); }
     void under(Fact& row, const QString& what, const QString& value, std::string entity) {
         row.parts.push_back({what, value, std::move(entity), trace::no_event, {}});
     }
@@ -45,6 +42,8 @@ public:
     void push(Fact row) { rows_.push_back(std::move(row)); }
     std::vector<Fact> take() { return std::move(rows_); }
 
+    const Workspace& workspace() const { return workspace_; }
+
 private:
     Workspace& workspace_;
     const sim::ClusterView& view_;
@@ -55,12 +54,11 @@ private:
 /// `lag 2 (0.4 s)`. Nobody knows it without a commit, or without a leader.
 QString lag(const Rows& rows, const sim::scene::Moment& moment,
             const sim::GroupPartitionView& owned) {
-    if (!owned.committed) return rows.say({"no offset committed", "尚未提交偏移量"});
+    if (!owned.committed) return rows.workspace().say("no offset committed");
     const auto behind = sim::scene::lag_of(moment, owned);
     if (!behind) return QStringLiteral("—");
-    return rows.say({"lag %1 (%2 s)", "落后 %1（%2 秒）"})
-        .arg(behind->records)
-        .arg(static_cast<double>(behind->time.ns) / 1e9, 0, 'f', 1);
+    return rows.workspace().say("lag {} ({:.1f} s)", behind->records,
+                                static_cast<double>(behind->time.ns) / 1e9);
 }
 
 }  // namespace
@@ -68,16 +66,15 @@ QString lag(const Rows& rows, const sim::scene::Moment& moment,
 std::vector<Fact> factsOfGroup(Workspace& workspace, const sim::GroupView& group,
                                trace::Name client) {
     Rows rows(workspace);
-    rows.add({"State", "状态"}, toQt(sim::name_of(group.state)));
-    rows.add({"Generation", "第几代"}, group.generation);
-    rows.add({"Coordinator", "coordinator"}, rows.name(group.coordinator),
-             rows.idOf(group.coordinator));
-    rows.add({"Assignor", "分配策略"}, rows.name(group.protocol));
-    rows.add({"Rebalances", "重平衡次数"}, group.rebalances);
+    rows.add(msg("State"), toQt(sim::name_of(group.state)));
+    rows.add(msg("Generation"), group.generation);
+    rows.add(msg("Coordinator"), rows.name(group.coordinator), rows.idOf(group.coordinator));
+    rows.add(msg("Assignor"), rows.name(group.protocol));
+    rows.add(msg("Rebalances"), group.rebalances);
     const bool whole = client == trace::Name{};
     if (whole) {
-        rows.add({"Rejected commits", "被拒绝的提交"}, group.rejected);
-        Fact& members = rows.add({"Members", "成员"}, QString::number(group.members.size()));
+        rows.add(msg("Rejected commits"), group.rejected);
+        Fact& members = rows.add(msg("Members"), QString::number(group.members.size()));
         for (const sim::MemberView& member : group.members)
             rows.under(members, rows.name(member.client), rows.name(member.member),
                        rows.idOf(member.client));
@@ -88,11 +85,11 @@ std::vector<Fact> factsOfGroup(Workspace& workspace, const sim::GroupView& group
         Fact row = rows.partition(owned.partition, lag(rows, moment, owned));
         if (owned.committed)
             rows.under(row,
-                       owned.share.start.is_known() ? rows.say({"Start offset", "起始偏移量"})
-                                                    : rows.say({"Committed", "已提交"}),
+                       owned.share.start.is_known() ? rows.workspace().say("Start offset")
+                                                    : rows.workspace().say("Committed"),
                        QString::number(owned.committed->value), {});
         if (whole && owned.assigned != trace::Name{})
-            rows.under(row, rows.say({"Assigned to", "由谁读取"}), rows.name(owned.assigned),
+            rows.under(row, rows.workspace().say("Assigned to"), rows.name(owned.assigned),
                        rows.idOf(owned.assigned));
         rows.push(std::move(row));
     }
@@ -108,14 +105,14 @@ std::vector<Fact> factsOfController(Workspace& workspace) {
     const auto list = [](QStringList ids) {
         return QStringLiteral("[") + ids.join(QStringLiteral(", ")) + QStringLiteral("]");
     };
-    rows.add({"Active brokers", "可用的 broker"}, list(alive));
-    rows.add({"Fenced brokers", "已屏蔽的 broker"}, list(fenced));
-    Fact leaders{rows.say({"Partition leaders", "选出的 leader"}), {}, {}, trace::no_event, {}};
+    rows.add(msg("Active brokers"), list(alive));
+    rows.add(msg("Fenced brokers"), list(fenced));
+    Fact leaders{rows.workspace().say("Partition leaders"), {}, {}, trace::no_event, {}};
     for (const sim::PartitionView& partition : rows.view().partitions()) {
         // Kafka's own topics are no part of the story.
         if (fromQt(rows.name(partition.partition.topic)).starts_with("__")) continue;
         const QString leader = partition.leader == core::no_broker
-                                   ? rows.say({"none", "无"})
+                                   ? rows.workspace().say("none")
                                    : toQt(fmt::format("broker-{}, epoch {}", partition.leader.value,
                                                       partition.epoch.value));
         leaders.parts.push_back(rows.partition(partition.partition, leader));
@@ -130,10 +127,11 @@ std::vector<Fact> factsOfDisks(Workspace& workspace, trace::Name broker) {
     const sim::scene::DiskSigns signs(workspace.playback()->moment());
     const std::string_view language = workspace.language();
     for (const sim::scene::DiskSign& sign : signs.of(fromQt(rows.name(broker)))) {
-        Fact& row = rows.add({"Disk", "磁盘"}, toQt(sign.title(language)),
-                             sign.id(fromQt(rows.name(broker))));
-        rows.under(row, rows.say({"Since", "自"}), toQt(sim::scene::clock_text(sign.since)), {});
-        rows.under(row, rows.say({"Effect", "后果"}), toQt(sign.meaning(language)), {});
+        Fact& row =
+            rows.add(msg("Disk"), toQt(sign.title(language)), sign.id(fromQt(rows.name(broker))));
+        rows.under(row, rows.workspace().say("Since"), toQt(sim::scene::clock_text(sign.since)),
+                   {});
+        rows.under(row, rows.workspace().say("Effect"), toQt(sign.meaning(language)), {});
     }
     return rows.take();
 }

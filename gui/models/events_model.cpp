@@ -120,10 +120,10 @@ QVariant EventsModel::data(const QModelIndex& index, int role) const {
 QVariant EventsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (role != Qt::DisplayRole || orientation != Qt::Horizontal) return {};
     switch (section) {
-        case time_column: return workspace_.say({"Time", "时间"});
-        case node_column: return workspace_.say({"Node", "位置"});
-        case kind_column: return workspace_.say({"Type", "类型"});
-        case text_column: return workspace_.say({"Description", "发生了什么"});
+        case time_column: return workspace_.say("Time");
+        case node_column: return workspace_.say("Node");
+        case kind_column: return workspace_.say("Type");
+        case text_column: return workspace_.say("Description");
         default: return {};
     }
 }

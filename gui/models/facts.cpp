@@ -19,7 +19,6 @@
 namespace brokerscope::gui {
 
 namespace scene = sim::scene;
-using scene::Bilingual;
 
 namespace {
 
@@ -56,14 +55,13 @@ public:
 
 private:
     // Rows.
-    QString say(Bilingual words) const { return workspace_.say(words); }
     static QString number(std::int64_t value) { return QString::number(value); }
     QString name(trace::Name known) const { return toQt(names_.text(known)); }
     QString partition(trace::Partition known) const { return toQt(textOf(known, names_)); }
     QString time(core::Instant at) const { return toQt(scene::clock_text(at)); }
-    QString yes(bool is) const { return is ? say({"yes", "是"}) : say({"no", "否"}); }
+    QString yes(bool is) const { return is ? workspace_.say("yes") : workspace_.say("no"); }
     QString broker(core::BrokerId id) const {
-        return id == core::no_broker ? say({"none", "无"})
+        return id == core::no_broker ? workspace_.say("none")
                                      : toQt(fmt::format("broker-{}", id.value));
     }
     QString brokers(const trace::BrokerList& list) const {
@@ -71,19 +69,19 @@ private:
         for (const std::int32_t id : list.view()) ids << QString::number(id);
         return QStringLiteral("[") + ids.join(QStringLiteral(", ")) + QStringLiteral("]");
     }
-    Fact& add(Bilingual what, const QString& value, std::string entity = {},
+    Fact& add(Translatable what, const QString& value, std::string entity = {},
               trace::EventId event = trace::no_event) {
-        found_.parts.push_back({say(what), value, std::move(entity), event, {}});
+        found_.parts.push_back({workspace_.say(what), value, std::move(entity), event, {}});
         return found_.parts.back();
     }
     /// A template, so that `{}` is an empty text and not 0.
-    Fact& add(Bilingual what, std::integral auto value) {
+    Fact& add(Translatable what, std::integral auto value) {
         return add(what, number(static_cast<std::int64_t>(value)));
     }
-    void addNode(Bilingual what, trace::Name node) {
+    void addNode(Translatable what, trace::Name node) {
         add(what, name(node), nodeId(names_.text(node)));
     }
-    void addBroker(Bilingual what, core::BrokerId id) {
+    void addBroker(Translatable what, core::BrokerId id) {
         const QString text = broker(id);
         add(what, text, id == core::no_broker ? std::string() : nodeId(fromQt(text)));
     }
@@ -142,17 +140,17 @@ void Finder::addCauses(std::size_t place) {
     std::sort(from.begin(), from.end());
     from.erase(std::unique(from.begin(), from.end()), from.end());
     if (from.empty()) return;
-    Fact& causes = add({"Caused by", "起因"}, {});
+    Fact& causes = add(msg("Caused by"), {});
     for (const sim::Place cause : from) addEvent(causes, cause);
 }
 
-Bilingual wordOf(sim::ProcessState state) {
+Translatable wordOf(sim::ProcessState state) {
     switch (state) {
-        case sim::ProcessState::unknown: return {"not started", "未启动"};
-        case sim::ProcessState::up: return {"up", "运行中"};
-        case sim::ProcessState::paused: return {"paused", "暂停"};
-        case sim::ProcessState::stopped: return {"stopped", "已停止"};
-        case sim::ProcessState::crashed: return {"crashed", "已宕机"};
+        case sim::ProcessState::unknown: return msg("not started");
+        case sim::ProcessState::up: return msg("up");
+        case sim::ProcessState::paused: return msg("paused");
+        case sim::ProcessState::stopped: return msg("stopped");
+        case sim::ProcessState::crashed: return msg("crashed");
     }
     return {};
 }
@@ -161,36 +159,34 @@ void Finder::node(const EntityRef& ref) {
     const sim::NodeView* node = view_.node(ref.node);
     found_.name = name(ref.node);
     if (node == nullptr) return;
-    add({"State", "状态"}, say(wordOf(node->state)));
-    if (node->since.ns >= 0) add({"Since", "自"}, time(node->since));
-    add({"Incarnation", "第几个进程"}, node->incarnation);
-    if (node->power_lost) add({"Power", "电源"}, say({"lost", "断电"}));
-    if (node->gave_up) add({"Application", "应用"}, say({"exited", "自行停止"}));
+    add(msg("State"), workspace_.say(wordOf(node->state)));
+    if (node->since.ns >= 0) add(msg("Since"), time(node->since));
+    add(msg("Incarnation"), node->incarnation);
+    if (node->power_lost) add(msg("Power"), workspace_.say(msg("power", "lost")));
+    if (node->gave_up) add(msg("Application"), workspace_.say("exited"));
     if (node->registered) {
-        add({"Broker ID", "broker 编号"}, node->broker.value);
-        add({"Fenced", "被屏蔽"}, yes(node->fenced));
+        add(msg("Broker ID"), node->broker.value);
+        add(msg("Fenced"), yes(node->fenced));
     }
     if (std::ranges::find(story_.cluster.controllers, names_.text(ref.node),
                           &scenario::Controller::id) != story_.cluster.controllers.end())
         std::ranges::move(factsOfController(workspace_), std::back_inserter(found_.parts));
     for (const sim::ParkedView& kept : view_.parked())
         if (kept.broker == ref.node)
-            add({"Waiting request", "等待中的请求"},
+            add(msg("Waiting request"),
                 QStringLiteral("%1, %2").arg(name(kept.client), toQt(core::to_string(kept.api))),
                 nodeId(names_.text(kept.client)));
     std::ranges::move(factsOfDisks(workspace_, ref.node), std::back_inserter(found_.parts));
     producer(ref.node);
     consumer(ref.node);
     application(ref.node);
-    Fact replicas{say({"Replicas", "副本"}), {}, {}, trace::no_event, {}};
+    Fact replicas{workspace_.say("Replicas"), {}, {}, trace::no_event, {}};
     for (const sim::ReplicaView& replica : view_.replicas()) {
         // Kafka's own topics are no part of the story.
         if (replica.node != ref.node || names_.text(replica.partition.topic).starts_with("__"))
             continue;
-        const QString log = say({"%1, LEO %2, HW %3", "%1，LEO %2，HW %3"})
-                                .arg(toQt(sim::name_of(replica.role)))
-                                .arg(replica.log_end.value)
-                                .arg(replica.hw.value);
+        const QString log = workspace_.say("{}, LEO {}, HW {}", toQt(sim::name_of(replica.role)),
+                                           replica.log_end.value, replica.hw.value);
         replicas.parts.push_back(
             {partition(replica.partition),
              log,
@@ -204,7 +200,7 @@ void Finder::node(const EntityRef& ref) {
 }
 
 void Finder::configuration(std::string_view node) {
-    Fact set{say({"Configuration", "配置"}), {}, {}, trace::no_event, {}};
+    Fact set{workspace_.say("Configuration"), {}, {}, trace::no_event, {}};
     const auto take = [&](const scenario::Settings& settings) {
         for (const auto& [key, value] : settings)
             set.parts.push_back({toQt(key), toQt(value), {}, trace::no_event, {}});
@@ -224,26 +220,23 @@ void Finder::producer(trace::Name node) {
     for (const sim::ProducerView& producer : view_.producers()) {
         if (producer.node != node) continue;
         if (producer.producer_id != core::no_producer_id)
-            add({"Producer ID, epoch", "producer id 与 epoch"},
-                toQt(fmt::format("{}, {}", producer.producer_id.value,
-                                 producer.producer_epoch.value)));
-        add({"Records sent", "已发送消息"}, producer.sent);
-        add({"Acknowledged", "已确认"}, producer.acked);
-        add({"Failed", "失败"}, producer.failed);
-        add({"Outcome unknown", "结果未知"}, producer.unknown);
-        add({"Rejected by send()", "立即拒绝"}, producer.refused);
-        add({"Retries", "重试"}, producer.retries);
-        add({"Alerts", "报警"}, producer.alarms);
-        Fact& open = add({"Pending batches", "持有的批次"},
-                         static_cast<std::int64_t>(producer.batches.size()));
+            add(msg("Producer ID, epoch"), toQt(fmt::format("{}, {}", producer.producer_id.value,
+                                                            producer.producer_epoch.value)));
+        add(msg("Records sent"), producer.sent);
+        add(msg("Acknowledged"), producer.acked);
+        add(msg("Failed"), producer.failed);
+        add(msg("Outcome unknown"), producer.unknown);
+        add(msg("Rejected by send()"), producer.refused);
+        add(msg("Retries"), producer.retries);
+        add(msg("Alerts"), producer.alarms);
+        Fact& open =
+            add(msg("Pending batches"), static_cast<std::int64_t>(producer.batches.size()));
         for (const sim::ProducerBatchView& batch : producer.batches)
             open.parts.push_back(
-                {say({"batch %1", "批次 %1"}).arg(batch.batch.value),
-                 say({"%1, %2 records, attempt %3%4", "%1，%2 条消息，第 %3 次%4"})
-                     .arg(partition(batch.partition))
-                     .arg(batch.count)
-                     .arg(batch.attempt)
-                     .arg(batch.in_flight ? say({", in flight", "，在途"}) : QString()),
+                {workspace_.say("batch {}", batch.batch.value),
+                 workspace_.say("{}, {} records, attempt {}{}", partition(batch.partition),
+                                batch.count, batch.attempt,
+                                batch.in_flight ? workspace_.say(", in flight") : QString()),
                  partitionId(textOf(batch.partition, names_)),
                  trace::no_event,
                  {}});
@@ -256,13 +249,13 @@ void Finder::application(trace::Name node) {
         const bool in_it = std::ranges::any_of(
             group.members, [&](const sim::MemberView& member) { return member.client == node; });
         if (!in_it) continue;
-        Fact& row = add({"Group", "消费者组"}, name(group.group),
+        Fact& row = add(msg("Group"), name(group.group),
                         groupId(names_.text(group.group), names_.text(node)));
         row.parts = factsOfGroup(workspace_, group, node);
     }
     for (const sim::TableView& table : view_.tables())
         if (table.node == node)
-            add({"Rows in table", "数据库行数"}, number(table.written - table.undone)).name +=
+            add(msg("Rows in table"), number(table.written - table.undone)).name +=
                 QStringLiteral(" ") + name(table.table);
     constexpr std::size_t calls_shown = 12;
     std::vector<std::size_t> calls;
@@ -272,7 +265,7 @@ void Finder::application(trace::Name node) {
         if (event.node == node && isCall(event)) calls.push_back(place - 1);
     }
     if (calls.empty()) return;
-    Fact last{say({"Recent activity", "程序最近做的事"}), {}, {}, trace::no_event, {}};
+    Fact last{workspace_.say("Recent activity"), {}, {}, trace::no_event, {}};
     for (const std::size_t place : calls) addEvent(last, place);
     found_.parts.push_back(std::move(last));
 }
@@ -283,32 +276,30 @@ void Finder::consumer(trace::Name node) {
     for (const sim::ConsumedView& consumed : view_.consumed()) {
         if (consumed.node != node) continue;
         const bool has_position = consumed.position || !is_share;
-        Fact& row =
-            add(has_position ? Bilingual{"Position in", "消费位置"} : Bilingual{"Reads", "读取"},
-                consumed.position ? number(consumed.position->value) : QStringLiteral("—"),
-                partitionId(textOf(consumed.partition, names_)));
+        Fact& row = add(has_position ? msg("Position in") : msg("Reads"),
+                        consumed.position ? number(consumed.position->value) : QStringLiteral("—"),
+                        partitionId(textOf(consumed.partition, names_)));
         row.name += QStringLiteral(" ") + partition(consumed.partition);
-        const auto part = [&](Bilingual what, const QString& value) {
-            row.parts.push_back({say(what), value, {}, trace::no_event, {}});
+        const auto part = [&](Translatable what, const QString& value) {
+            row.parts.push_back({workspace_.say(what), value, {}, trace::no_event, {}});
         };
-        part({"Polled", "已取得"}, number(consumed.polled));
+        part(msg("Polled"), number(consumed.polled));
         if (story_.is_real(names_.text(node))) continue;  // its work is not seen
-        part({"Processed", "已处理"}, number(consumed.processed));
-        part({"Processing failed", "处理失败"}, number(consumed.failures));
+        part(msg("Processed"), number(consumed.processed));
+        part(msg("Processing failed"), number(consumed.failures));
         QStringList work;
         for (const core::Offset offset : consumed.in_work) work << number(offset.value);
-        part({"In progress", "处理中"},
+        part(msg("In progress"),
              work.isEmpty() ? QStringLiteral("—") : work.join(QStringLiteral(", ")));
         for (const sim::EffectRange& effect : consumed.effects)
-            row.parts.push_back({name(effect.effect),
-                                 effect.to - effect.from == 1
-                                     ? say({"offset %1", "offset %1"}).arg(effect.from.value)
-                                     : say({"offsets %1–%2", "offset %1–%2"})
-                                           .arg(effect.from.value)
-                                           .arg(effect.to.value - 1),
-                                 {},
-                                 trace::no_event,
-                                 {}});
+            row.parts.push_back(
+                {name(effect.effect),
+                 effect.to - effect.from == 1
+                     ? workspace_.say("offset {}", effect.from.value)
+                     : workspace_.say("offsets {}–{}", effect.from.value, effect.to.value - 1),
+                 {},
+                 trace::no_event,
+                 {}});
     }
 }
 
@@ -317,26 +308,27 @@ void Finder::link(const EntityRef& ref) {
     const auto between = [&](trace::Name a, trace::Name b) {
         return (a == ref.node && b == ref.other) || (a == ref.other && b == ref.node);
     };
-    addNode({"Endpoint A", "一端"}, ref.node);
-    addNode({"Endpoint B", "另一端"}, ref.other);
+    addNode(msg("Endpoint A"), ref.node);
+    addNode(msg("Endpoint B"), ref.other);
     scenario::Latency latency = story_.cluster.network.latency;
     for (const scenario::Link& link : story_.cluster.network.links) {
         const trace::Name* a = names_.find(link.a);
         const trace::Name* b = names_.find(link.b);
         if (a != nullptr && b != nullptr && between(*a, *b)) latency = link.latency;
     }
-    add({"One-way latency", "单向时延"}, toQt(scenario::to_string(latency)));
-    Fact& open = add({"Connections", "连接"}, {});
+    add(msg("One-way latency"), toQt(scenario::to_string(latency)));
+    Fact& open = add(msg("Connections"), {});
     for (const sim::ConnectionView& connection : view_.connections()) {
         if (!between(connection.from, connection.to)) continue;
-        open.parts.push_back({say({"from %1", "由 %1 发起"}).arg(name(connection.from)),
-                              say({"open since %1", "建立于 %1"}).arg(time(connection.opened)),
-                              {},
-                              trace::no_event,
-                              {}});
+        open.parts.push_back(
+            {workspace_.say(msg("who opened a connection", "from {}"), name(connection.from)),
+             workspace_.say("open since {}", time(connection.opened)),
+             {},
+             trace::no_event,
+             {}});
     }
     open.value = number(static_cast<std::int64_t>(open.parts.size()));
-    Fact& flying = add({"Messages in flight", "在途报文"}, {});
+    Fact& flying = add(msg("Messages in flight"), {});
     for (const sim::MessageView& message : view_.in_flight()) {
         if (!between(message.message.from, message.message.to)) continue;
         flying.parts.push_back({toQt(fmt::format("{} {}", core::to_string(message.message.api),
@@ -350,7 +342,7 @@ void Finder::link(const EntityRef& ref) {
 }
 
 void Finder::message(const EntityRef& ref) {
-    found_.name = say({"Message %1", "报文 %1"}).arg(ref.message.value);
+    found_.name = workspace_.say("Message {}", ref.message.value);
     const sim::Flight* flight = workspace_.recording().flights().find(ref.message);
     if (flight == nullptr) return;
     const auto sent = past(flight->sent_event);
@@ -360,30 +352,30 @@ void Finder::message(const EntityRef& ref) {
     if (fact == nullptr) return;
     found_.name = toQt(fmt::format("{} {} {}", core::to_string(fact->api),
                                    trace::name_of(fact->kind), fact->correlation_id));
-    addNode({"From", "发送方"}, fact->from);
-    addNode({"To", "接收方"}, fact->to);
-    add({"Sent", "发出"}, time(left.time), {}, left.id);
+    addNode(msg("sender", "From"), fact->from);
+    addNode(msg("receiver", "To"), fact->to);
+    add(msg("Sent"), time(left.time), {}, left.id);
     const auto ended = past(flight->end_event);
     if (flight->end == sim::FlightEnd::delivered && ended)
-        add({"Arrived", "到达"}, time(flight->ended), {}, flight->end_event);
+        add(msg("Arrived"), time(flight->ended), {}, flight->end_event);
     else if (flight->end == sim::FlightEnd::lost && ended)
-        add({"Lost", "丢失"}, time(flight->ended), {}, flight->end_event);
+        add(msg("Lost"), time(flight->ended), {}, flight->end_event);
     else
-        add({"State", "状态"}, say({"in flight", "在途"}));
+        add(msg("State"), workspace_.say("in flight"));
     if (const sim::MessageView* flying = view_.message(ref.message);
         flying != nullptr && flying->held_by >= 0)
-        add({"Held by fault", "被故障扣留"}, flying->held_by);
-    add({"API version", "版本"}, fact->version);
-    add({"Correlation ID", "correlation id"}, fact->correlation_id);
-    add({"Size", "大小"}, say({"%1 bytes", "%1 字节"}).arg(fact->bytes));
-    add({"Message number", "编号"}, ref.message.value);
+        add(msg("Held by fault"), flying->held_by);
+    add(msg("API version"), fact->version);
+    add(msg("Correlation ID"), fact->correlation_id);
+    add(msg("Size"), workspace_.say("{} bytes", fact->bytes));
+    add(msg("Message number"), ref.message.value);
     carried(*sent);
     addCauses(*sent);
 }
 
 /// Batches in a Produce request, answers in a response: what it was made of.
 void Finder::carried(std::size_t sent) {
-    Fact load{say({"Contents", "载有"}), {}, {}, trace::no_event, {}};
+    Fact load{workspace_.say("Contents"), {}, {}, trace::no_event, {}};
     const scene::Teller teller{names_, index_, workspace_.language()};
     for (const sim::InEdge& edge : index_.in_edges(static_cast<sim::Place>(sent))) {
         if (edge.from == sim::no_place) continue;
@@ -391,22 +383,20 @@ void Finder::carried(std::size_t sent) {
         if (const auto* batch = std::get_if<trace::BatchSent>(&source.payload)) {
             load.parts.push_back(
                 {toQt(scene::records_of(sim::identity_of(index_, source), 0, batch->count, teller)),
-                 say({"%1, attempt %2, %3 bytes", "%1，第 %2 次，%3 字节"})
-                     .arg(partition(batch->partition))
-                     .arg(batch->attempt)
-                     .arg(batch->bytes),
+                 workspace_.say("{}, attempt {}, {} bytes", partition(batch->partition),
+                                batch->attempt, batch->bytes),
                  partitionId(textOf(batch->partition, names_)),
                  source.id,
                  {}});
         } else if (const auto* answer = std::get_if<trace::ProduceAnswered>(&source.payload)) {
             const bool good = answer->error == core::ErrorCode::none;
-            load.parts.push_back({partition(answer->partition),
-                                  good ? say({"written at offset %1", "已写入 offset %1"})
-                                             .arg(answer->base_offset.value)
-                                       : toQt(core::to_string(answer->error)),
-                                  partitionId(textOf(answer->partition, names_)),
-                                  source.id,
-                                  {}});
+            load.parts.push_back(
+                {partition(answer->partition),
+                 good ? workspace_.say("written at offset {}", answer->base_offset.value)
+                      : toQt(core::to_string(answer->error)),
+                 partitionId(textOf(answer->partition, names_)),
+                 source.id,
+                 {}});
         }
     }
     if (!load.parts.empty()) found_.parts.push_back(std::move(load));
@@ -416,19 +406,17 @@ void Finder::partition(const EntityRef& ref) {
     found_.name = partition(ref.partition);
     const sim::PartitionView* partition = view_.partition(ref.partition);
     if (partition == nullptr) return;
-    addBroker({"Leader", "leader"}, partition->leader);
-    add({"Leader epoch", "leader epoch"}, partition->epoch.value);
-    add({"Partition epoch", "partition epoch"}, partition->partition_epoch.value);
-    add({"In-sync replicas", "ISR"}, brokers(partition->isr));
-    Fact& replicas = add({"Replicas", "副本"}, {});
+    addBroker(msg("Leader"), partition->leader);
+    add(msg("Leader epoch"), partition->epoch.value);
+    add(msg("Partition epoch"), partition->partition_epoch.value);
+    add(msg("In-sync replicas"), brokers(partition->isr));
+    Fact& replicas = add(msg("Replicas"), {});
     for (const sim::ReplicaView& replica : view_.replicas()) {
         if (replica.partition != ref.partition) continue;
         replicas.parts.push_back(
             {name(replica.node),
-             say({"%1, LEO %2, HW %3", "%1，LEO %2，HW %3"})
-                 .arg(toQt(sim::name_of(replica.role)))
-                 .arg(replica.log_end.value)
-                 .arg(replica.hw.value),
+             workspace_.say("{}, LEO {}, HW {}", toQt(sim::name_of(replica.role)),
+                            replica.log_end.value, replica.hw.value),
              replicaId(textOf(ref.partition, names_), names_.text(replica.node)),
              trace::no_event,
              {}});
@@ -436,40 +424,39 @@ void Finder::partition(const EntityRef& ref) {
     replicas.value = number(static_cast<std::int64_t>(replicas.parts.size()));
     for (const scenario::Topic& topic : story_.cluster.topics) {
         if (topic.name != names_.text(ref.partition.topic) || topic.config.empty()) continue;
-        Fact& set = add({"Topic configuration", "topic 配置"}, {});
+        Fact& set = add(msg("Topic configuration"), {});
         for (const auto& [key, value] : topic.config)
             set.parts.push_back({toQt(key), toQt(value), {}, trace::no_event, {}});
     }
 }
 
 void Finder::replica(const sim::ReplicaView& replica) {
-    add({"Role", "角色"}, toQt(sim::name_of(replica.role)));
-    add({"Leader epoch", "leader epoch"}, replica.epoch.value);
-    if (replica.role == sim::ReplicaRole::follower) addBroker({"Leader", "跟随"}, replica.leader);
+    add(msg("Role"), toQt(sim::name_of(replica.role)));
+    add(msg("Leader epoch"), replica.epoch.value);
+    if (replica.role == sim::ReplicaRole::follower)
+        addBroker(msg("that a follower follows", "Leader"), replica.leader);
     if (replica.role == sim::ReplicaRole::leader)
-        add({"ISR (leader's view)", "所依据的 ISR"}, brokers(replica.isr));
-    add({"Log start offset", "日志起点"}, replica.log_start.value);
-    add({"Log end offset (LEO)", "日志末端（LEO）"}, replica.log_end.value);
-    add({"High watermark (HW)", "高水位（HW）"}, replica.hw.value);
-    add({"Synced below offset", "断电不丢的部分止于"}, replica.synced.value);
-    add({"Batches", "批次"}, static_cast<std::int64_t>(replica.log.size()));
-    add({"Bytes", "字节"}, replica.log.bytes());
+        add(msg("ISR (leader's view)"), brokers(replica.isr));
+    add(msg("Log start offset"), replica.log_start.value);
+    add(msg("Log end offset (LEO)"), replica.log_end.value);
+    add(msg("High watermark (HW)"), replica.hw.value);
+    add(msg("Synced below offset"), replica.synced.value);
+    add(msg("Batches"), static_cast<std::int64_t>(replica.log.size()));
+    add(msg("Bytes"), replica.log.bytes());
 }
 
 void Finder::replica(const EntityRef& ref) {
     found_.name = partition(ref.partition) + QStringLiteral(" @ ") + name(ref.node);
     const sim::ReplicaView* known = view_.replica(ref.partition, ref.node);
     if (known == nullptr) return;
-    addNode({"Broker", "broker"}, ref.node);
-    add({"Partition", "分区"}, partition(ref.partition),
-        partitionId(textOf(ref.partition, names_)));
+    addNode(msg("Broker"), ref.node);
+    add(msg("Partition"), partition(ref.partition), partitionId(textOf(ref.partition, names_)));
     replica(*known);
 }
 
 void Finder::record(const EntityRef& ref) {
-    found_.name = say({"Offset %1 of %2 @ %3", "offset %1（%2 @ %3）"})
-                      .arg(ref.offset.value)
-                      .arg(partition(ref.partition), name(ref.node));
+    found_.name = workspace_.say("Offset {} of {} @ {}", ref.offset.value, partition(ref.partition),
+                                 name(ref.node));
     const sim::ReplicaView* replica = view_.log_at(ref.partition, ref.node);
     if (replica == nullptr) return;
     const std::size_t at = replica->log.lower_bound(ref.offset);
@@ -480,25 +467,25 @@ void Finder::record(const EntityRef& ref) {
         ref.offset);
     if (known) found_.name = toQt(sim::to_string(*known, names_));
     const std::string partition_text = textOf(ref.partition, names_);
-    add({"Offset", "offset"}, ref.offset.value);
-    add({"Replica", "副本"}, toQt(partition_text) + QStringLiteral(" @ ") + name(replica->node),
+    add(msg("Offset"), ref.offset.value);
+    add(msg("Replica"), toQt(partition_text) + QStringLiteral(" @ ") + name(replica->node),
         replicaId(partition_text, names_.text(replica->node)));
-    add({"Committed", "已提交"}, yes(ref.offset < view_.committed_end(*replica)));
-    add({"Synced to disk", "断电不丢"}, yes(ref.offset < replica->synced));
-    if (replica->log.is_damaged(ref.offset)) add({"Corrupt on disk", "磁盘上已损坏"}, yes(true));
-    if (known && index_.is_tombstone(*known)) add({"Tombstone", "墓碑消息"}, yes(true));
-    if (batch.control) add({"Control record", "控制消息"}, yes(true));
+    add(msg("Committed"), yes(ref.offset < view_.committed_end(*replica)));
+    add(msg("Synced to disk"), yes(ref.offset < replica->synced));
+    if (replica->log.is_damaged(ref.offset)) add(msg("Corrupt on disk"), yes(true));
+    if (known && index_.is_tombstone(*known)) add(msg("Tombstone"), yes(true));
+    if (batch.control) add(msg("Control record"), yes(true));
     Fact& whole =
-        add({"Batch", "批次"}, toQt(fmt::format("{}–{}", batch.base.value, batch.end().value - 1)));
-    const auto part = [&](Bilingual what, const QString& value) {
-        whole.parts.push_back({say(what), value, {}, trace::no_event, {}});
+        add(msg("Batch"), toQt(fmt::format("{}–{}", batch.base.value, batch.end().value - 1)));
+    const auto part = [&](Translatable what, const QString& value) {
+        whole.parts.push_back({workspace_.say(what), value, {}, trace::no_event, {}});
     };
-    part({"Records", "消息数"}, number(batch.count));
-    part({"Leader epoch", "leader epoch"}, number(batch.epoch.value));
-    part({"Bytes", "字节"}, number(batch.bytes));
-    part({"Content hash", "内容哈希"}, toQt(fmt::format("{:016x}", batch.content.value)));
+    part(msg("their number", "Records"), number(batch.count));
+    part(msg("Leader epoch"), number(batch.epoch.value));
+    part(msg("Bytes"), number(batch.bytes));
+    part(msg("Content hash"), toQt(fmt::format("{:016x}", batch.content.value)));
     if (!known) return;
-    Fact& life = add({"History", "它的经历"}, {});
+    Fact& life = add(msg("History"), {});
     for (const sim::Place place : index_.life_of(*known))
         if (place < playback_.place()) addEvent(life, place);
     life.value = number(static_cast<std::int64_t>(life.parts.size()));
@@ -506,8 +493,8 @@ void Finder::record(const EntityRef& ref) {
 
 void Finder::mark(const EntityRef& ref) {
     if (ref.mark == disk_mark) {
-        found_.name = say({"Disks of %1", "%1 的磁盘"}).arg(name(ref.node));
-        addNode({"Broker", "broker"}, ref.node);
+        found_.name = workspace_.say("Disks of {}", name(ref.node));
+        addNode(msg("Broker"), ref.node);
         std::ranges::move(factsOfDisks(workspace_, ref.node), std::back_inserter(found_.parts));
         return;
     }
@@ -517,20 +504,20 @@ void Finder::mark(const EntityRef& ref) {
                   QStringLiteral(" @ ") + name(ref.node);
     if (consumed) return consumer(ref.node);
     const sim::ReplicaView* known = view_.replica(ref.partition, ref.node);
-    add({"Replica", "副本"}, partition(ref.partition) + QStringLiteral(" @ ") + name(ref.node),
+    add(msg("Replica"), partition(ref.partition) + QStringLiteral(" @ ") + name(ref.node),
         replicaId(textOf(ref.partition, names_), names_.text(ref.node)));
     replica(*known);
 }
 
 void Finder::effect(const EntityRef& ref) {
     found_.name = name(ref.what) + QStringLiteral(" @ ") + name(ref.node);
-    addNode({"Application", "应用"}, ref.node);
+    addNode(msg("Application"), ref.node);
     std::int64_t times = 0;
     for (const sim::ConsumedView& consumed : view_.consumed())
         for (const sim::EffectRange& range : consumed.effects)
             if (consumed.node == ref.node && range.effect == ref.what)
                 times += range.to - range.from;
-    add({"Occurrences", "发生次数"}, times);
+    add(msg("Occurrences"), times);
     consumer(ref.node);
 }
 
@@ -547,9 +534,9 @@ void Finder::event(const EntityRef& ref) {
     const trace::Event happened = playback_.reader().at(*place);
     const scene::Teller teller{names_, index_, workspace_.language()};
     found_.name = toQt(scene::sentence_of(happened, teller));
-    add({"Time", "时间"}, time(happened.time), {}, happened.id);
-    if (!names_.text(happened.node).empty()) addNode({"Node", "位置"}, happened.node);
-    add({"Type", "类型"}, toQt(trace::kind_of(happened.payload)));
+    add(msg("Time"), time(happened.time), {}, happened.id);
+    if (!names_.text(happened.node).empty()) addNode(msg("Node"), happened.node);
+    add(msg("Type"), toQt(trace::kind_of(happened.payload)));
     const sim::KindSchema& schema = sim::schema(happened.payload.index());
     sim::PackedFields words{};
     sim::to_words(happened.payload, words);

@@ -92,9 +92,9 @@ QVariant FollowModel::data(const QModelIndex& index, int role) const {
 QVariant FollowModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (role != Qt::DisplayRole || orientation != Qt::Horizontal) return {};
     switch (section) {
-        case time_column: return workspace_.say({"Time", "时间"});
-        case node_column: return workspace_.say({"Node", "位置"});
-        case text_column: return workspace_.say({"History", "它的经历"});
+        case time_column: return workspace_.say("Time");
+        case node_column: return workspace_.say("Node");
+        case text_column: return workspace_.say("History");
         default: return {};
     }
 }

@@ -108,7 +108,7 @@ QVariant InspectorModel::data(const QModelIndex& index, int role) const {
 
 QVariant InspectorModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (role != Qt::DisplayRole || orientation != Qt::Horizontal) return {};
-    return section == 0 ? workspace_.say({"Property", "项目"}) : workspace_.say({"Value", "数值"});
+    return section == 0 ? workspace_.say("Property") : workspace_.say("Value");
 }
 
 }  // namespace brokerscope::gui

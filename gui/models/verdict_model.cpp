@@ -11,27 +11,21 @@
 
 namespace brokerscope::gui {
 
-using sim::scene::Bilingual;
-
 namespace {
 
-Bilingual wordsOf(sim::RunVerdict verdict) {
+Translatable wordsOf(sim::RunVerdict verdict) {
     switch (verdict) {
-        case sim::RunVerdict::as_expected:
-            return {"The run met the scenario's expectations.", "结果与场景的预期一致。"};
+        case sim::RunVerdict::as_expected: return msg("The run met the scenario's expectations.");
         case sim::RunVerdict::not_as_expected:
-            return {"The run did not meet the scenario's expectations.", "结果与场景的预期不符。"};
+            return msg("The run did not meet the scenario's expectations.");
         case sim::RunVerdict::vacuous:
-            return {
-                "The expectations were met, but a fault had no effect, so this run proves nothing.",
-                "结果与预期一致，但有故障没产生任何影响：这次运行什么也证明不了。"};
+            return msg(
+                "The expectations were met, but a fault had no effect, so this run proves "
+                "nothing.");
         case sim::RunVerdict::invariant_broken:
-            return {"An invariant was violated. This must never happen.",
-                    "一条绝不能被破坏的不变量被破坏了。"};
-        case sim::RunVerdict::incomplete:
-            return {"The run was stopped before it finished.", "运行在结束之前被停止。"};
-        case sim::RunVerdict::inconclusive:
-            return {"A required check could not be judged.", "场景要求的某项检查无法判定。"};
+            return msg("An invariant was violated. This must never happen.");
+        case sim::RunVerdict::incomplete: return msg("The run was stopped before it finished.");
+        case sim::RunVerdict::inconclusive: return msg("A required check could not be judged.");
     }
     return {};
 }
@@ -63,8 +57,7 @@ QString VerdictModel::sentence() const {
     if (isTruncated(workspace_.recording())) return workspace_.say(truncated_notice);
     if (workspace_.recording().program() != nullptr)
         return workspace_.say(
-            {"The program failed this trial of a crash test. The checks below see only Kafka.",
-             "程序没有通过 crash-test 的这次试验。下面的检查只能看到 Kafka 的情况。"});
+            "The program failed this trial of a crash test. The checks below see only Kafka.");
     return workspace_.say(wordsOf(workspace_.recording().report().verdict));
 }
 
@@ -81,7 +74,7 @@ void VerdictModel::reset() {
                 toQt(figure.scope.empty() ? figure.name : figure.name + " (" + figure.scope + ")");
             row.expected = toQt(scenario::to_string(figure.expected));
             row.found = figure.is_judged ? numberOf(figure.found, figure.expected.unit)
-                                         : workspace_.say({"not measured", "未测到"});
+                                         : workspace_.say("not measured");
             row.holds = figure.holds;
             rows_.push_back(std::move(row));
         }
@@ -89,19 +82,17 @@ void VerdictModel::reset() {
         for (const std::string& kind : report.not_reached) {
             Row row;
             row.name = toQt(kind);
-            row.expected = workspace_.say({"occurs", "应发生"});
-            row.found = workspace_.say({"never", "从未发生"});
+            row.expected = workspace_.say("occurs");
+            row.found = workspace_.say("never");
             row.holds = false;
             rows_.push_back(std::move(row));
         }
         for (const sim::FaultRow& fault : report.faults) {
             if (!fault.vacuous()) continue;
             Row row;
-            row.name = workspace_.say({"fault %1: %2", "故障 %1：%2"})
-                           .arg(fault.fault)
-                           .arg(toQt(fault.action));
-            row.expected = workspace_.say({"has an effect", "应产生影响"});
-            row.found = workspace_.say({"no effect", "没有影响"});
+            row.name = workspace_.say("fault {}: {}", fault.fault, toQt(fault.action));
+            row.expected = workspace_.say("has an effect");
+            row.found = workspace_.say("no effect");
             row.holds = false;
             rows_.push_back(std::move(row));
         }
@@ -116,18 +107,16 @@ void VerdictModel::reset() {
 void VerdictModel::describe(const sim::CheckRow& check, Row& row) const {
     const QString why = toQt(sim::in_words(check.reason, workspace_.language()));
     if (check.status == sim::Status::not_judged) {
-        row.result = workspace_.say({"? not judged", "? 无法判定"});
-        row.reason = workspace_.say({"Not judged, because %1.", "无法判定，因为%1。"}).arg(why);
+        row.result = workspace_.say("? not judged");
+        row.reason = workspace_.say("Not judged, because {}.", why);
         return;
     }
-    if (!why.isEmpty())
-        row.reason = workspace_.say({"Not guaranteed, because %1.", "不保证，因为%1。"}).arg(why);
+    if (!why.isEmpty()) row.reason = workspace_.say("Not guaranteed, because {}.", why);
     if (!check.holds) return;
     if (check.found > 0)
-        row.result = check.expected ? workspace_.say({"! as expected", "! 符合预期"})
-                                    : workspace_.say({"! allowed", "! 允许发生"});
+        row.result = check.expected ? workspace_.say("! as expected") : workspace_.say("! allowed");
     else if (!why.isEmpty())
-        row.result = workspace_.say({"✓ in this run", "✓ 仅本次"});
+        row.result = workspace_.say("✓ in this run");
 }
 
 void VerdictModel::addCheck(const sim::CheckRow& check) {
@@ -137,7 +126,7 @@ void VerdictModel::addCheck(const sim::CheckRow& check) {
     row.check = check.name;
     row.name = toQt(check.scope ? check.name + " (" + *check.scope + ")" : check.name);
     row.expected = check.expected ? toQt(scenario::to_string(*check.expected))
-                                  : workspace_.say({"not specified", "未说明"});
+                                  : workspace_.say("not specified");
     row.found = QString::number(check.found);
     row.holds = check.holds;
     describe(check, row);
@@ -154,17 +143,17 @@ void VerdictModel::addCheck(const sim::CheckRow& check) {
 void VerdictModel::addGuarantee(const sim::GuaranteeRow& guarantee, const sim::Account& account) {
     Row row;
     row.name = toQt(guarantee.name);
-    row.expected = workspace_.say({"holds", "成立"});
+    row.expected = workspace_.say("holds");
     row.holds = guarantee.status == sim::Status::held;
     row.witness = toQt(sim::guarantee_reason(guarantee, account, workspace_.language()));
     if (!row.witness.isEmpty())
         row.reason = toQt(sim::guarantee_text(guarantee, account, workspace_.language()));
     if (guarantee.status == sim::Status::not_judged)
-        row.result = workspace_.say({"? not judged", "? 无法判定"});
+        row.result = workspace_.say("? not judged");
     else if (row.holds && !guarantee.exceptions.empty())
-        row.result = workspace_.say({"! as expected", "! 符合预期"});
+        row.result = workspace_.say("! as expected");
     else if (row.holds && !guarantee.configured.given)
-        row.result = workspace_.say({"✓ in this run", "✓ 仅本次"});
+        row.result = workspace_.say("✓ in this run");
     rows_.push_back(std::move(row));
 }
 
@@ -184,19 +173,19 @@ void VerdictModel::addInvariant(const sim::InvariantRow& invariant) {
     Row row;
     row.check = invariant.name;
     row.name = toQt(invariant.name);
-    row.expected = invariant.allowed ? workspace_.say({"may be violated", "允许被破坏"})
-                                     : workspace_.say({"never violated", "绝不被破坏"});
-    row.found = workspace_.say({"violated ×%1", "被破坏 %1 次"}).arg(invariant.broken);
+    row.expected =
+        invariant.allowed ? workspace_.say("may be violated") : workspace_.say("never violated");
+    row.found = workspace_.say("violated ×{}", invariant.broken);
     row.holds = invariant.allowed;
     if (invariant.first) row.event = invariant.first->event;
-    if (invariant.allowed) row.result = workspace_.say({"! as expected", "! 符合预期"});
+    if (invariant.allowed) row.result = workspace_.say("! as expected");
     if (invariant.status == sim::Status::not_judged) {
         row.check.clear();
         row.found.clear();
         row.holds = true;
-        row.result = workspace_.say({"? not judged", "? 无法判定"});
-        row.reason = workspace_.say({"Not judged, because %1.", "无法判定，因为%1。"})
-                         .arg(toQt(sim::in_words(invariant.reason, workspace_.language())));
+        row.result = workspace_.say("? not judged");
+        row.reason = workspace_.say("Not judged, because {}.",
+                                    toQt(sim::in_words(invariant.reason, workspace_.language())));
     }
     rows_.push_back(std::move(row));
 }
@@ -210,7 +199,7 @@ QString VerdictModel::reasonAt(int row) const {
     if (row < 0 || row >= rowCount()) return {};
     const Row& one = rows_[static_cast<std::size_t>(row)];
     if (one.reason.isEmpty()) return {};
-    return workspace_.say({"%1: %2", "%1：%2"}).arg(one.name, one.reason);
+    return workspace_.say("{}: {}", one.name, one.reason);
 }
 
 int VerdictModel::rowCount(const QModelIndex& parent) const {
@@ -249,8 +238,7 @@ QVariant VerdictModel::data(const QModelIndex& index, int role) const {
         case found_column: return row.found;
         case holds_column:
             if (!row.result.isEmpty()) return row.result;
-            return row.holds ? workspace_.say({"✓ passed", "✓ 成立"})
-                             : workspace_.say({"✗ failed", "✗ 不成立"});
+            return row.holds ? workspace_.say("✓ passed") : workspace_.say("✗ failed");
         case witness_column: return row.witness;
         default: return {};
     }
@@ -259,11 +247,11 @@ QVariant VerdictModel::data(const QModelIndex& index, int role) const {
 QVariant VerdictModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (role != Qt::DisplayRole || orientation != Qt::Horizontal) return {};
     switch (section) {
-        case name_column: return workspace_.say({"Check", "检查"});
-        case expected_column: return workspace_.say({"Expected", "预期"});
-        case found_column: return workspace_.say({"Found", "实际"});
-        case holds_column: return workspace_.say({"Result", "结论"});
-        case witness_column: return workspace_.say({"Details", "详情"});
+        case name_column: return workspace_.say("Check");
+        case expected_column: return workspace_.say("Expected");
+        case found_column: return workspace_.say("Found");
+        case holds_column: return workspace_.say("Result");
+        case witness_column: return workspace_.say("Details");
         default: return {};
     }
 }

@@ -118,14 +118,12 @@ void Acting::performLive(const ActChoice& choice) {
     const QString what = std::exchange(doing_, {});
     if (sim::is_on_one_message(choice.action)) {
         Q_EMIT told(workspace_.say(
-                        {"This message has already arrived. Choose a broker or a client instead.",
-                         "它已经送达了。请对 broker 或程序操作"}),
+                        "This message has already arrived. Choose a broker or a client instead."),
                     {});
         return;
     }
     workspace_.act(choice.action, choice.end);
-    Q_EMIT told(what,
-                workspace_.say({"Applied to the live cluster", "已作用于程序正在使用的集群"}));
+    Q_EMIT told(what, workspace_.say("Applied to the live cluster"));
 }
 
 void Acting::onActed(int branch) {
@@ -140,10 +138,8 @@ void Acting::onActed(int branch) {
             std::get<scenario::AtInstant>(made.recording->edits().back().trigger).at;
         if (workspace_.playback()->time() < at) workspace_.playback()->seek(at);
     }
-    const QString from = workspace_
-                             .say({"The branch “%1” starts at %2. Press Ctrl+Z to undo.",
-                                   "%1，始于 %2。撤销：Ctrl+Z"})
-                             .arg(toQt(made.name), seconds(made.from));
+    const QString from = workspace_.say("The branch “{}” starts at {}. Press Ctrl+Z to undo.",
+                                        toQt(made.name), seconds(made.from));
     Q_EMIT told(what, from);
 }
 
@@ -171,10 +167,8 @@ bool Acting::actByKey(char key) {
     if (act == nullptr || (entity.empty() && !act->legal())) {
         Q_EMIT told(
             entity.empty()
-                ? workspace_.say({"Select an object first: click it, or press Tab to reach it",
-                                  "请先选中一样东西：点击它，或用 Tab 走到它"})
-                : workspace_.say({"This action does not apply to %1", "不能对 %1 这样做"})
-                      .arg(nameOf(entity)),
+                ? workspace_.say("Select an object first: click it, or press Tab to reach it")
+                : workspace_.say("This action does not apply to {}", nameOf(entity)),
             {});
         return false;
     }
@@ -194,7 +188,7 @@ QString Acting::nameOf(const std::string& entity) const {
 }
 
 void Acting::addCommands(Commands& commands, const std::function<bool()>& in_sight) {
-    const auto on_key = [&](const char* id, sim::scene::Bilingual name, Qt::Key key) {
+    const auto on_key = [&](const char* id, Translatable name, Qt::Key key) {
         commands.add({.id = QLatin1StringView(id),
                       .name = name,
                       .keys = {key},
@@ -203,13 +197,13 @@ void Acting::addCommands(Commands& commands, const std::function<bool()>& in_sig
                       .enabled = in_sight,
                       .in_menu = false});
     };
-    on_key("actCrash", {"Crash node", "让选中项宕机"}, Qt::Key_K);
-    on_key("actCut", {"Isolate node or cut link", "切断它"}, Qt::Key_C);
-    on_key("actDelay", {"Delay message or slow link", "延迟或减慢它"}, Qt::Key_D);
-    on_key("actLose", {"Drop message", "丢失它"}, Qt::Key_X);
-    on_key("actBack", {"Recover", "恢复它"}, Qt::Key_U);
+    on_key("actCrash", msg("Crash node"), Qt::Key_K);
+    on_key("actCut", msg("Isolate node or cut link"), Qt::Key_C);
+    on_key("actDelay", msg("Delay message or slow link"), Qt::Key_D);
+    on_key("actLose", msg("Drop message"), Qt::Key_X);
+    on_key("actBack", msg("Recover"), Qt::Key_U);
     commands.add({.id = QStringLiteral("actMenu"),
-                  .name = {"All actions for selection…", "可以对它做的一切…"},
+                  .name = msg("All actions for selection…"),
                   .keys = {QKeySequence(Qt::SHIFT | Qt::Key_Return)},
                   .group = CommandGroup::act,
                   .run =
@@ -219,7 +213,7 @@ void Acting::addCommands(Commands& commands, const std::function<bool()>& in_sig
                       },
                   .enabled = in_sight});
     commands.add({.id = QStringLiteral("branch"),
-                  .name = {"Branch here", "从这里分支"},
+                  .name = msg("Branch here"),
                   .keys = {QKeySequence(Qt::CTRL | Qt::Key_B)},
                   .group = CommandGroup::act,
                   .run =
@@ -288,8 +282,8 @@ QMenu* Acting::makeMenu(const std::string& entity) {
     const auto reason = [](const Act& act) { return act.why_not.by_language; };
     if (acts.size() > 1 && !acts.front().legal() &&
         std::ranges::count(acts, reason(acts.front()), reason) == std::ssize(acts)) {
-        menu->addAction(refused(*menu, workspace_.say({"No actions available", "现在不能操作"}),
-                                say(acts.front().why_not)));
+        menu->addAction(
+            refused(*menu, workspace_.say("No actions available"), say(acts.front().why_not)));
         return menu;
     }
     // What is no part of a challenge is one line, whatever it is.
@@ -305,9 +299,7 @@ QMenu* Acting::makeMenu(const std::string& entity) {
         else
             forbids = true;
     }
-    if (forbids)
-        menu->addAction(
-            refused(*menu, workspace_.say({"Other actions", "其他操作"}), say(forbidden)));
+    if (forbids) menu->addAction(refused(*menu, workspace_.say("Other actions"), say(forbidden)));
     return menu;
 }
 
@@ -357,7 +349,7 @@ void Acting::startDrag(Canvas& canvas, const QString& entity, QPointF from) {
             QLineF(place(flying->message.from), place(flying->message.to)).length();
         if (length > drag_least) line_ = length;
     }
-    bin_ = new DragBin(canvas, workspace_.theme(), workspace_.say({"Drop", "丢失"}), from);
+    bin_ = new DragBin(canvas, workspace_.theme(), workspace_.say("Drop"), from);
 }
 
 core::Duration Acting::delayAt(QPointF place) const {
@@ -376,7 +368,7 @@ void Acting::drag(QPointF place) {
     const core::Duration later = delayAt(place);
     QString words;
     if (!bin_->loses(place) && later.ns > 0)
-        words = workspace_.say({"%1 later", "晚 %1"}).arg(toQt(scenario::to_string(later)));
+        words = workspace_.say("{} later", toQt(scenario::to_string(later)));
     bin_->moveTo(place, words);
 }
 
@@ -401,7 +393,7 @@ void Acting::drop(QPointF place) {
     const std::string text = scenario::to_string(later);
     ActChoice choice{.id = "drag",
                      .action = sim::delay_message(std::stoll(message.substr(8)), later)};
-    choice.title.by_language = {{"en", "by " + text}, {"zh", "延迟 " + text}};
+    choice.title = sim::translations("by {}", text);
     perform(*delay, choice);
 }
 
@@ -417,7 +409,7 @@ bool Acting::save(const QString& file) {
     const std::optional<SaveResult> as_text = saver_ ? saver_(file) : std::nullopt;
     const SaveResult saved =
         as_text ? *as_text : saveRun(workspace_.recording(), file, workspace_.language());
-    Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(file) : saved.error(), {});
+    Q_EMIT told(saved ? workspace_.say("Saved: {}", file) : saved.error(), {});
     return saved.has_value();
 }
 
@@ -426,10 +418,9 @@ void Acting::askWhereToSave() {
     const QString suffix = was_served ? QStringLiteral("trace") : QStringLiteral("yaml");
     const QString name =
         toQt(workspace_.branches().front().name) + QStringLiteral("-yours.") + suffix;
-    auto* dialog =
-        new QFileDialog(&window_, workspace_.say({"Save run", "保存这次运行"}), {},
-                        was_served ? workspace_.say({"Recordings (*.trace)", "录制文件 (*.trace)"})
-                                   : workspace_.say({"Scenarios (*.yaml)", "场景 (*.yaml)"}));
+    auto* dialog = new QFileDialog(
+        &window_, workspace_.say("Save run"), {},
+        was_served ? workspace_.say("Recordings (*.trace)") : workspace_.say("Scenarios (*.yaml)"));
     dialog->setObjectName(QStringLiteral("saveScenarioAs"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);

@@ -14,32 +14,29 @@ namespace brokerscope::gui {
 
 using sim::BatchCopy;
 using sim::BatchField;
-using sim::scene::Bilingual;
 using namespace Qt::StringLiterals;
 
 namespace {
 
 struct Meaning {
     std::string_view field;
-    Bilingual words;
+    Translatable words;
 };
 constexpr std::array<Meaning, 14> meanings{{
-    {"baseOffset", {"offset of the first record", "第一条消息的偏移量"}},
-    {"batchLength", {"number of bytes after this field", "此字段之后的字节数"}},
-    {"partitionLeaderEpoch",
-     {"leader epoch when the batch was appended", "写入时 Leader 的 epoch"}},
-    {"magic", {"record format version", "格式版本"}},
-    {"crc", {"checksum of the rest of the batch", "其后全部字节的校验和"}},
-    {"attributes", {"compression codec and flags", "压缩方式与标志"}},
-    {"lastOffsetDelta", {"last offset minus baseOffset", "最后一条的偏移量差"}},
-    {"baseTimestamp", {"timestamp of the first record", "第一条消息的时间"}},
-    {"maxTimestamp", {"largest timestamp in the batch", "其中最晚的时间"}},
-    {"producerId", {"producer ID; -1 without idempotence", "发送者编号，-1 表示不编号"}},
-    {"producerEpoch", {"epoch of the producer ID", "该生产者的第几代"}},
-    {"baseSequence",
-     {"first sequence number, used to detect duplicates", "批次序号，用来识别重复"}},
-    {"recordsCount", {"number of records", "消息条数"}},
-    {"records", {"keys, values, headers", "键、值和消息头"}},
+    {"baseOffset", msg("offset of the first record")},
+    {"batchLength", msg("number of bytes after this field")},
+    {"partitionLeaderEpoch", msg("leader epoch when the batch was appended")},
+    {"magic", msg("record format version")},
+    {"crc", msg("checksum of the rest of the batch")},
+    {"attributes", msg("compression codec and flags")},
+    {"lastOffsetDelta", msg("last offset minus baseOffset")},
+    {"baseTimestamp", msg("timestamp of the first record")},
+    {"maxTimestamp", msg("largest timestamp in the batch")},
+    {"producerId", msg("producer ID; -1 without idempotence")},
+    {"producerEpoch", msg("epoch of the producer ID")},
+    {"baseSequence", msg("first sequence number, used to detect duplicates")},
+    {"recordsCount", msg("number of records")},
+    {"records", msg("keys, values, headers")},
 }};
 
 constexpr std::size_t records_shown_max = 512;
@@ -72,11 +69,11 @@ QString dump(core::BytesView bytes) {
     return text.toHtmlEscaped();
 }
 
-Bilingual titleOf(BatchCopy::Where where) {
+Translatable titleOf(BatchCopy::Where where) {
     switch (where) {
-        case BatchCopy::Where::request: return {"sent by %1", "%1 发出时"};
-        case BatchCopy::Where::segment: return {"stored on %1", "%1 的段文件中"};
-        case BatchCopy::Where::response: return {"received by %1", "%1 收到时"};
+        case BatchCopy::Where::request: return msg("sent by {}");
+        case BatchCopy::Where::segment: return msg("stored on {}");
+        case BatchCopy::Where::response: return msg("received by {}");
     }
     return {};
 }
@@ -151,17 +148,14 @@ void BytesPanel::refresh() {
 }
 
 void BytesPanel::tell() {
-    page_->setAccessibleName(workspace_.say({"Bytes", "字节"}));
+    page_->setAccessibleName(workspace_.say("Bytes"));
     if (!copies_.empty()) return page_->setHtml(table());
     page_->setHtml(u"<p style='color:%1'>%2</p>"_s.arg(
         colourOf(workspace_.theme().quiet).name(),
-        workspace_.say(asked_ && job_ != 0 ? Bilingual{"Reading the batch…", "正在读取字节……"}
-                       : asked_
-                           ? Bilingual{"Trace files do not store batch bytes, and rerunning the "
-                                       "scenario did not produce this batch.",
-                                       "轨迹文件不含字节，而重新运行后没有这个批次。"}
-                           : Bilingual{"Click a record in a log to see the bytes of its batch.",
-                                       "点击日志中的一条消息，它所在批次的字节会显示在这里。"})));
+        workspace_.say(asked_ && job_ != 0 ? msg("Reading the batch…")
+                       : asked_ ? msg("Trace files do not store batch bytes, and rerunning the "
+                                      "scenario did not produce this batch.")
+                                : msg("Click a record in a log to see the bytes of its batch."))));
 }
 
 QString BytesPanel::table() const {
@@ -181,19 +175,14 @@ QString BytesPanel::table() const {
     QString text =
         u"<p>%1</p><table cellspacing='0' cellpadding='3'><tr><td></td>"_s.arg(workspace_.say(
             anew != copies_.end()
-                ? Bilingual{"The topic's compression.type differs from the producer's, so the "
-                            "leader recompressed the records. The <b>highlighted</b> fields "
-                            "changed.",
-                            "Topic 要求的压缩方式（compression.type）与生产者所用的不同：leader "
-                            "重新压缩了消息。<b>标出</b>的字段有变化。"}
-                : Bilingual{
-                      "The batch keeps one format from producer to consumer. The leader sets only "
-                      "the <b>highlighted</b> fields, which the checksum does not cover.",
-                      "从生产者到消费者，始终是同一种格式。Leader 只填写<b>标出</b>的字段，"
-                      "校验和不包含它们。"}));
+                ? msg("The topic's compression.type differs from the producer's, so the "
+                      "leader recompressed the records. The <b>highlighted</b> fields "
+                      "changed.")
+                : msg("The batch keeps one format from producer to consumer. The leader sets only "
+                      "the <b>highlighted</b> fields, which the checksum does not cover.")));
     for (const BatchCopy& copy : copies_)
         text += u"<th align='left'>%1&nbsp;&nbsp;</th>"_s.arg(
-            workspace_.say(titleOf(copy.where)).arg(toQt(copy.node).toHtmlEscaped()));
+            workspace_.say(titleOf(copy.where), toQt(copy.node).toHtmlEscaped()));
     text += u"<td></td></tr>"_s;
     const std::vector<BatchField> fields = sim::fields_of(copies_.front().bytes);
     for (std::size_t i = 0; i + 1 < fields.size(); ++i) {
@@ -210,16 +199,15 @@ QString BytesPanel::table() const {
             colourOf(workspace_.theme().quiet).name(), workspace_.say(meanings[i].words));
     }
     text += u"</table>"_s;
-    const auto add_records = [&](Bilingual heading, core::BytesView records) {
-        text += u"<p>%1</p><pre>%2</pre>"_s.arg(workspace_.say(heading).arg(records.size()),
-                                                dump(records));
+    const auto add_records = [&](Translatable heading, core::BytesView records) {
+        text +=
+            u"<p>%1</p><pre>%2</pre>"_s.arg(workspace_.say(heading, records.size()), dump(records));
     };
     if (anew == copies_.end()) {
-        add_records({"records: %1 bytes, identical everywhere", "records：%1 字节，处处相同"},
-                    sent);
+        add_records(msg("records: {} bytes, identical everywhere"), sent);
     } else {
-        add_records({"records: %1 bytes as sent", "records：发送时 %1 字节"}, sent);
-        add_records({"records: %1 bytes in the log", "records：日志中 %1 字节"}, records_of(*anew));
+        add_records(msg("records: {} bytes as sent"), sent);
+        add_records(msg("records: {} bytes in the log"), records_of(*anew));
     }
     return text;
 }

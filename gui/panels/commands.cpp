@@ -5,13 +5,13 @@
 
 namespace brokerscope::gui {
 
-sim::scene::Bilingual wordsOf(CommandGroup group) {
+Translatable wordsOf(CommandGroup group) {
     switch (group) {
-        case CommandGroup::file: return {"File", "文件"};
-        case CommandGroup::run: return {"Run", "运行"};
-        case CommandGroup::act: return {"Actions", "操作"};
-        case CommandGroup::view: return {"View", "视图"};
-        case CommandGroup::help: return {"Help", "帮助"};
+        case CommandGroup::file: return msg("File");
+        case CommandGroup::run: return msg("Run");
+        case CommandGroup::act: return msg("Actions");
+        case CommandGroup::view: return msg("View");
+        case CommandGroup::help: return msg("Help");
     }
     return {};
 }
@@ -34,7 +34,7 @@ QAction* Commands::add(Command command) {
     return action;
 }
 
-void Commands::nest(sim::scene::Bilingual submenu, std::initializer_list<const char*> ids) {
+void Commands::nest(Translatable submenu, std::initializer_list<const char*> ids) {
     for (const char* id : ids) {
         const auto found = std::ranges::find(commands_, QString::fromLatin1(id), &Command::id);
         ASSERT(found != commands_.end(), "there is no such command");

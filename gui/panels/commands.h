@@ -2,7 +2,7 @@
 // Everything the window can be told to do, in one table: menus, keys, the command palette and the
 // help page are made of it, so that none can know a command that another does not.
 
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/catalog.h"
 
 #include <QAction>
 #include <QKeySequence>
@@ -20,19 +20,19 @@ class QWidget;
 namespace brokerscope::gui {
 
 enum class CommandGroup : std::uint8_t { file, run, act, view, help };
-sim::scene::Bilingual wordsOf(CommandGroup group);
+Translatable wordsOf(CommandGroup group);
 
 struct Command {
-    QString id;                  ///< `play`: also the name of its button
-    sim::scene::Bilingual name;  ///< in menus
-    QList<QKeySequence> keys;    ///< the first is shown
+    QString id;                ///< `play`: also the name of its button
+    Translatable name;         ///< in menus
+    QList<QKeySequence> keys;  ///< the first is shown
     CommandGroup group = CommandGroup::run;
     std::function<void()> run;
     std::function<bool()> enabled = {};  ///< empty: always
     std::function<bool()> checked = {};  ///< empty: it is not a switch
     bool in_menu = true;                 ///< false: only by key and palette
     bool line_before = false;            ///< a separator above it in the menu
-    std::optional<sim::scene::Bilingual> submenu = {};
+    std::optional<Translatable> submenu = {};
 };
 
 class Commands : public QObject {
@@ -43,7 +43,7 @@ public:
 
     QAction* add(Command command);
     /// Puts these commands into a submenu, at the place of the first.
-    void nest(sim::scene::Bilingual submenu, std::initializer_list<const char*> ids);
+    void nest(Translatable submenu, std::initializer_list<const char*> ids);
     /// Null if there is none.
     QAction* find(const QString& id) const;
     const std::deque<Command>& all() const { return commands_; }

@@ -31,9 +31,7 @@ void Comparison::withVariant(const std::string& name, const std::string& variant
                     if (first.edits().empty()) return plain;
                     return sim::with_actions_of(first, plain->scenario(), control.asker());
                 },
-                {},
-                workspace_.say({"Your actions cannot be repeated in that variant.",
-                                "你的操作无法在那个变体中重复。"}));
+                {}, workspace_.say("Your actions cannot be repeated in that variant."));
         });
 }
 
@@ -55,8 +53,7 @@ void Comparison::withSettings(const std::vector<std::string>& sets, const QStrin
         [sets](const sim::Recording& first, const JobControl& control) {
             return sim::with_settings(first, sets, control.asker());
         },
-        title,
-        workspace_.say({"This setting is not valid for this scenario.", "这里不能这样设置。"}));
+        title, workspace_.say("This setting is not valid for this scenario."));
 }
 
 void Comparison::make(const Recipe& recipe, const QString& title, const QString& complaint) {
@@ -95,7 +92,7 @@ void Comparison::use(RecordingPtr second, QString title) {
 
 QString Comparison::titleOf(const sim::Recording& recording) const {
     const scenario::Scenario& scenario = recording.scenario();
-    if (scenario.variant.empty()) return workspace_.say({"Base scenario", "原场景"});
+    if (scenario.variant.empty()) return workspace_.say("Base scenario");
     for (const scenario::VariantInfo& variant : scenario.variants)
         if (variant.name == scenario.variant) {
             const std::string& title = variant.title.in(workspace_.language());

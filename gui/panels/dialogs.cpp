@@ -18,7 +18,6 @@
 
 namespace brokerscope::gui {
 
-using sim::scene::Bilingual;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -40,41 +39,33 @@ QVBoxLayout* rowsOf(QDialog& dialog, const QString& name) {
 }
 
 struct SignRow {
-    Bilingual sign;
-    Bilingual meaning;
+    Translatable sign;
+    Translatable meaning;
 };
 constexpr SignRow signs[] = {
-    {{"card on a line", "线上的卡片"}, {"records in flight", "传输中的消息"}},
-    {{"label on a line", "线上的标签"}, {"another request, or a response", "其他请求或响应"}},
-    {{"small dot", "小圆点"}, {"routine traffic, such as a heartbeat", "例行报文，例如心跳"}},
-    {{"dashed line with a black sign", "带黑色标记的虚线"},
-     {"a link that is cut or slow", "中断或变慢的链路"}},
-    {{"flag between two records", "两条消息之间的旗标"}, {"the high watermark", "高水位"}},
-    {{"#3 on a record", "消息上的 #3"},
-     {"the producer's third record; offsets have no #", "生产者的第三条消息；偏移量不带 #"}},
-    {{"dashed record with a cross", "带叉的虚线消息"}, {"a lost record", "丢失的消息"}},
-    {{"record with an equals sign and an arc", "带等号和弧线的消息"},
-     {"a duplicate, tied to its original", "重复的一份，连到原来那份"}},
-    {{"record with an arrow", "带箭头的消息"}, {"out of order", "乱序"}},
-    {{"thick bottom border", "粗底线"}, {"synced to disk", "已刷到磁盘"}},
-    {{"dotted line between records", "消息之间的点线"},
-     {"records are left out here", "这里省略了一些消息"}},
-    {{"crossed-out circle on a record", "消息上的斜线圆圈"},
-     {"a tombstone: a record with a null value that deletes its key",
-      "墓碑消息：没有值，用来删除它的键"}},
-    {{"× in place of a record", "叉"}, {"a deleted record", "这里的消息已被删除"}},
-    {{"record with a cracked border", "消息边缘的裂纹"},
-     {"the record is corrupt on disk", "磁盘上的内容与写入的不同"}},
-    {{"gray, with a dashed border", "灰底虚线框"}, {"the node is down", "已停机"}},
-    {{"cylinder next to a broker's name", "Broker 名字旁的圆柱"},
-     {"a disk fault: full (filled), stalled (II), failed (×) or slow (zigzag)",
-      "它的磁盘：涂满为已满，II 为卡住，× 为故障，折线为变慢"}},
-    {{"orange hatching in the disk view", "磁盘图中的橙色斜线"},
-     {"only in the page cache: at risk in a power loss", "只在内存中：断电即丢失"}},
-    {{"triangle above the files in the disk view", "磁盘文件上方的三角"},
-     {"where the disk is reading or writing", "设备正在读写的位置"}},
-    {{"II", "II"}, {"the node is paused", "暂停中"}},
-    {{"× on a link", "连线上的 ×"}, {"a message was lost here", "在那里丢失"}},
+    {msg("card on a line"), msg("records in flight")},
+    {msg("label on a line"), msg("another request, or a response")},
+    {msg("small dot"), msg("routine traffic, such as a heartbeat")},
+    {msg("dashed line with a black sign"), msg("a link that is cut or slow")},
+    {msg("flag between two records"), msg("the high watermark")},
+    {msg("#3 on a record"), msg("the producer's third record; offsets have no #")},
+    {msg("dashed record with a cross"), msg("a lost record")},
+    {msg("record with an equals sign and an arc"), msg("a duplicate, tied to its original")},
+    {msg("record with an arrow"), msg("out of order")},
+    {msg("thick bottom border"), msg("synced to disk")},
+    {msg("dotted line between records"), msg("records are left out here")},
+    {msg("crossed-out circle on a record"),
+     msg("a tombstone: a record with a null value that deletes its key")},
+    {msg("× in place of a record"), msg("a deleted record")},
+    {msg("record with a cracked border"), msg("the record is corrupt on disk")},
+    {msg("gray, with a dashed border"), msg("the node is down")},
+    {msg("cylinder next to a broker's name"),
+     msg("a disk fault: full (filled), stalled (II), failed (×) or slow (zigzag)")},
+    {msg("orange hatching in the disk view"),
+     msg("only in the page cache: at risk in a power loss")},
+    {msg("triangle above the files in the disk view"), msg("where the disk is reading or writing")},
+    {msg("II"), msg("the node is paused")},
+    {msg("× on a link"), msg("a message was lost here")},
 };
 
 }  // namespace
@@ -85,9 +76,9 @@ CommandPalette::CommandPalette(Workspace& workspace, Commands& commands, QWidget
       words_(new QLineEdit(this)),
       found_(new QListWidget(this)) {
     QVBoxLayout* rows = rowsOf(*this, u"commandPalette"_s);
-    setWindowTitle(workspace.say({"Command palette", "所有命令"}));
+    setWindowTitle(workspace.say("Command palette"));
     words_->setObjectName(u"commandWords"_s);
-    words_->setPlaceholderText(workspace.say({"Search commands", "想做什么？"}));
+    words_->setPlaceholderText(workspace.say("Search commands"));
     words_->setAccessibleName(words_->placeholderText());
     found_->setObjectName(u"commandList"_s);
     found_->setAccessibleName(windowTitle());
@@ -126,7 +117,7 @@ void CommandPalette::search() {
         const QAction* action = commands_.action(i);
         if (!action->isEnabled()) continue;
         const bool fits = action->text().contains(wanted, Qt::CaseInsensitive) ||
-                          toQt(command.name.en).contains(wanted, Qt::CaseInsensitive) ||
+                          toQt(command.name.english).contains(wanted, Qt::CaseInsensitive) ||
                           command.id.contains(wanted, Qt::CaseInsensitive);
         if (!fits) continue;
         const QString keys = keysOf(command);
@@ -150,7 +141,7 @@ HelpPage::HelpPage(Workspace& workspace, const Commands& commands, QWidget* pare
     : QDialog(parent) {
     QVBoxLayout* rows = rowsOf(*this, u"helpPage"_s);
     rows->setContentsMargins(0, 0, 0, 0);
-    setWindowTitle(workspace.say({"Help", "帮助"}));
+    setWindowTitle(workspace.say("Help"));
     auto* page = new QTextBrowser(this);
     page->setObjectName(u"help"_s);
     page->setAccessibleName(windowTitle());
@@ -160,15 +151,15 @@ HelpPage::HelpPage(Workspace& workspace, const Commands& commands, QWidget* pare
 }
 
 QString HelpPage::text(const Workspace& workspace, const Commands& commands) const {
-    const auto say = [&](const Bilingual& words) { return workspace.say(words).toHtmlEscaped(); };
+    const auto escaped = [&](const Translatable& words) {
+        return workspace.say(words).toHtmlEscaped();
+    };
     QString page = u"<h2>%1</h2><p>%2</p>"_s.arg(
-        say({"Using Brokerscope", "Brokerscope 使用说明"}),
-        say({"Click an object to inspect it. To inject a fault, pick one above the stage and click "
-             "its target. A right-click lists every action on an object. In a replay, each action "
-             "creates a branch, and the original run is kept.",
-             "点击对象可查看详情。要注入故障，先在舞台上方选一种，再点击目标。"
-             "右键点击可列出对象的所有操作。回放中的每个操作都会产生一条分支，原来的运行仍然保留"
-             "。"}));
+        escaped(msg("Using Brokerscope")),
+        escaped(msg(
+            "Click an object to inspect it. To inject a fault, pick one above the stage and click "
+            "its target. A right-click lists every action on an object. In a replay, each action "
+            "creates a branch, and the original run is kept.")));
     for (const CommandGroup group : {CommandGroup::run, CommandGroup::act, CommandGroup::view,
                                      CommandGroup::file, CommandGroup::help}) {
         QString table;
@@ -176,17 +167,17 @@ QString HelpPage::text(const Workspace& workspace, const Commands& commands) con
             if (command.group == group)
                 table +=
                     u"<tr><td style='white-space:nowrap'><b>%1</b>&nbsp;&nbsp;&nbsp;</td>"
-                    u"<td>%2</td></tr>"_s.arg(keysOf(command).toHtmlEscaped(), say(command.name));
+                    u"<td>%2</td></tr>"_s.arg(keysOf(command).toHtmlEscaped(),
+                                              escaped(command.name));
         if (!table.isEmpty())
-            page +=
-                u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(say(wordsOf(group)), table);
+            page += u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(escaped(wordsOf(group)),
+                                                                          table);
     }
     QString legend;
     for (const SignRow& row : signs)
         legend += u"<tr><td><b>%1</b>&nbsp;&nbsp;&nbsp;</td><td>%2</td></tr>"_s.arg(
-            say(row.sign), say(row.meaning));
-    page += u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(say({"Symbols", "图中的记号"}),
-                                                                  legend);
+            escaped(row.sign), escaped(row.meaning));
+    page += u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(escaped(msg("Symbols")), legend);
     return page;
 }
 
@@ -213,10 +204,9 @@ GoToDialog::GoToDialog(Workspace& workspace, QWidget* parent)
       place_(new QLineEdit(this)),
       complaint_(plainLabel(this)) {
     QVBoxLayout* rows = rowsOf(*this, u"goToDialog"_s);
-    setWindowTitle(workspace.say({"Go to", "前往"}));
+    setWindowTitle(workspace.say("Go to"));
     place_->setObjectName(u"place"_s);
-    place_->setPlaceholderText(workspace.say(
-        {"3.2s, +10ms, #1234, orders/2 or broker-1", "3.2s、+10ms、#1234、orders/2 或 broker-1"}));
+    place_->setPlaceholderText(workspace.say("3.2s, +10ms, #1234, orders/2 or broker-1"));
     place_->setAccessibleName(windowTitle());
     QStringList names;
     for (const QString& thing : thingsOf(workspace)) names.append(thing.section(u':', 1));
@@ -233,7 +223,7 @@ GoToDialog::GoToDialog(Workspace& workspace, QWidget* parent)
     });
     complaint_->setObjectName(u"fail"_s);
     complaint_->setWordWrap(true);
-    auto* go_button = new QPushButton(workspace.say({"Go", "前往"}), this);
+    auto* go_button = new QPushButton(workspace.say("Go"), this);
     go_button->setObjectName(u"go"_s);
     go_button->setDefault(true);
     rows->addWidget(place_);
@@ -255,10 +245,8 @@ void GoToDialog::go() {
     const std::optional<Place> place = parsePlace(place_->text());
     if (!place || !goTo(workspace_, *place)) {
         complaint_->setText(
-            workspace_.say({"Enter a time (3.2s), a relative time (+10ms), an event (#1234), or "
-                            "the name of a partition, broker or client.",
-                            "请输入时间（如 3.2s）、间隔（如 +10ms）、事件（如 "
-                            "#1234），或者分区、Broker、程序的名称。"}));
+            workspace_.say("Enter a time (3.2s), a relative time (+10ms), an event (#1234), or "
+                           "the name of a partition, broker or client."));
         complaint_->show();
         return;
     }

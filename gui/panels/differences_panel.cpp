@@ -61,19 +61,14 @@ void DifferencesPanel::refresh() {
     if (!comparison_.comparing() || !isVisibleTo(window())) return;
     const std::vector<sim::RecordDifference> rows = comparison_.differences();
     const auto first = comparison_.firstDifference();
-    sentence_->setText(
-        rows.empty()
-            ? workspace_.say(
-                  {"No record has a different outcome so far.", "到目前为止没有消息的结局不同。"})
-            : workspace_.say({"Records with a different outcome: %1", "结局不同的消息：%1 条"})
-                  .arg(rows.size()));
+    sentence_->setText(rows.empty()
+                           ? workspace_.say("No record has a different outcome so far.")
+                           : workspace_.say("Records with a different outcome: {}", rows.size()));
     first_->setVisible(first.has_value());
-    if (first)
-        first_->setText(
-            workspace_.say({"runs diverge at %1", "从 %1 起不同"}).arg(timeText(*first)));
-    table_->setAccessibleName(workspace_.say({"Differences", "差异"}));
+    if (first) first_->setText(workspace_.say("runs diverge at {}", timeText(*first)));
+    table_->setAccessibleName(workspace_.say("Differences"));
     table_->setHorizontalHeaderLabels(
-        {workspace_.say({"Record", "消息"}), comparison_.firstTitle(), comparison_.secondTitle()});
+        {workspace_.say("Record"), comparison_.firstTitle(), comparison_.secondTitle()});
     table_->setRowCount(static_cast<int>(rows.size()));
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const int row = static_cast<int>(i);
@@ -81,8 +76,7 @@ void DifferencesPanel::refresh() {
         for (int column = 0; column < 3; ++column)
             table_->setItem(row, column, new QTableWidgetItem(cells[column]));
     }
-    const QString wide = workspace_.say(
-        {"charged more than once, twice in the log", "billing：重复处理，日志中有两份"});
+    const QString wide = workspace_.say("charged more than once, twice in the log");
     fitTable(*table_, {u"billing/1000"_s, wide});
     table_->setVisible(!rows.empty());
     head_->setDirection(rows.empty() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);

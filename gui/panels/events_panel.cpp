@@ -73,11 +73,10 @@ void EventsPanel::search() {
 
 void EventsPanel::retranslate() {
     filter_->setPlaceholderText(
-        workspace_.say({"Filter: m7, shop/7, broker-2, kind:fetch, error:NOT_LEADER, or any word",
-                        "筛选：m7、shop/7、broker-2、kind:fetch、error:NOT_LEADER，或任意文字"}));
-    filter_->setAccessibleName(workspace_.say({"Event filter", "事件筛选"}));
-    all_->setText(workspace_.say({"Show idle traffic", "包括空闲流量"}));
-    table_->setAccessibleName(workspace_.say({"Events so far", "到目前为止的事件"}));
+        workspace_.say("Filter: m7, shop/7, broker-2, kind:fetch, error:NOT_LEADER, or any word"));
+    filter_->setAccessibleName(workspace_.say("Event filter"));
+    all_->setText(workspace_.say("Show idle traffic"));
+    table_->setAccessibleName(workspace_.say("Events so far"));
     retheme();
     followCursor();
 }
@@ -97,9 +96,8 @@ void EventsPanel::count() {
     const QString rows = QString::number(model_->rowCount());
     const Playback* playback = workspace_.playback();
     if (playback == nullptr || playback->atEnd())
-        return count_->setText(workspace_.say({"%1 events", "%1 个事件"}).arg(rows));
-    count_->setText(workspace_.say({"%1 events up to %2", "到 %2 为止 %1 个事件"})
-                        .arg(rows, timeText(playback->time())));
+        return count_->setText(workspace_.say("{} events", rows));
+    count_->setText(workspace_.say("{} events up to {}", rows, timeText(playback->time())));
 }
 
 void EventsPanel::showEvent(QShowEvent* event) {

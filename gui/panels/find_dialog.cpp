@@ -22,13 +22,12 @@ FindDialog::FindDialog(Workspace& workspace, QWidget* parent)
       list_(new QListWidget(this)) {
     setObjectName(u"findRecord"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(workspace.say({"Find a record", "查找消息"}));
+    setWindowTitle(workspace.say("Find a record"));
     text_->setObjectName(u"findText"_s);
-    text_->setPlaceholderText(
-        workspace.say({"Key, value or name of a record", "消息的键、值或名称"}));
+    text_->setPlaceholderText(workspace.say("Key, value or name of a record"));
     text_->setAccessibleName(text_->placeholderText());
     list_->setObjectName(u"foundRecords"_s);
-    list_->setAccessibleName(workspace.say({"Records", "消息"}));
+    list_->setAccessibleName(workspace.say("Records"));
     list_->setFocusPolicy(Qt::NoFocus);
     list_->setWordWrap(true);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -60,7 +59,7 @@ void FindDialog::find() {
     list_->clear();
     chooses_first_ = false;
     const std::string text = fromQt(text_->text().trimmed());
-    summary_->setText(text.empty() ? QString() : workspace_.say({"Finding…", "正在查找……"}));
+    summary_->setText(text.empty() ? QString() : workspace_.say("Finding…"));
     if (text.empty()) return;
     job_ = workspace_.engine().post(
         [run = workspace_.sharedRecording(), text,

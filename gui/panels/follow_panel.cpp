@@ -16,16 +16,14 @@
 
 namespace brokerscope::gui {
 
-using sim::scene::Bilingual;
 using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr Bilingual nothing_followed{
+constexpr Translatable nothing_followed = msg(
     "Enter a record name, or click a record in a log and press F. Its history appears here, and it "
-    "is highlighted in every view.",
-    "输入一条消息的名字，或在日志里点中它再按 F：它的经历会列在这里，它在哪里，哪里就亮起来。"};
-constexpr Bilingual not_yet{"This record has no events yet.", "它还没有发生任何事。"};
+    "is highlighted in every view.");
+constexpr Translatable not_yet = msg("This record has no events yet.");
 
 }  // namespace
 
@@ -78,12 +76,11 @@ FollowPanel::FollowPanel(Workspace& workspace, QWidget* parent)
 }
 
 void FollowPanel::retranslate() {
-    record_->setPlaceholderText(
-        workspace_.say({"Record name, such as shop/3", "消息，例如 shop/3"}));
-    record_->setAccessibleName(workspace_.say({"Record to follow", "正在跟踪的消息"}));
-    stop_->setToolTip(workspace_.say({"Stop following", "停止跟踪"}));
+    record_->setPlaceholderText(workspace_.say("Record name, such as shop/3"));
+    record_->setAccessibleName(workspace_.say("Record to follow"));
+    stop_->setToolTip(workspace_.say("Stop following"));
     stop_->setAccessibleName(stop_->toolTip());
-    table_->setAccessibleName(workspace_.say({"Record history", "消息的经历"}));
+    table_->setAccessibleName(workspace_.say("Record history"));
     showRecord();
 }
 

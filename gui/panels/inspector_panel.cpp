@@ -17,13 +17,11 @@
 
 namespace brokerscope::gui {
 
-using sim::scene::Bilingual;
 using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr Bilingual nothing_inspected{"Click an object on the stage to see its details.",
-                                      "点击舞台上的任何东西，它的数值会显示在这里。"};
+constexpr Translatable nothing_inspected = msg("Click an object on the stage to see its details.");
 constexpr std::size_t visited_max = 64;
 
 bool leads(const QModelIndex& index) {
@@ -106,11 +104,11 @@ InspectorPanel::InspectorPanel(Workspace& workspace, QWidget* parent)
 
 void InspectorPanel::retranslate() {
     hint_->setText(workspace_.say(nothing_inspected));
-    back_->setToolTip(workspace_.say({"Previous selection", "上一个选中项"}));
-    forward_->setToolTip(workspace_.say({"Next selection", "下一个选中项"}));
-    life_->setText(workspace_.say({"Follow", "跟踪"}));
+    back_->setToolTip(workspace_.say("Previous selection"));
+    forward_->setToolTip(workspace_.say("Next selection"));
+    life_->setText(workspace_.say("Follow"));
     for (QToolButton* button : {back_, forward_}) button->setAccessibleName(button->toolTip());
-    tree_->setAccessibleName(workspace_.say({"Details", "数值"}));
+    tree_->setAccessibleName(workspace_.say("Details"));
     showTitle();
 }
 
@@ -121,7 +119,7 @@ void InspectorPanel::retheme() {
 
 void InspectorPanel::showTitle() {
     const bool any = !workspace_.selected().empty() && model_->rowCount() > 0;
-    title_->setText(any ? model_->title() : workspace_.say({"Inspector", "检查"}));
+    title_->setText(any ? model_->title() : workspace_.say("Inspector"));
     hint_->setVisible(!any);
     tree_->setVisible(any);
     tree_->expandToDepth(0);

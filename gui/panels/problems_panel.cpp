@@ -178,10 +178,7 @@ void ProblemsPanel::diagnose(bool reruns) {
 
 void ProblemsPanel::showProgress(quint64 job, const QString& reruns) {
     if (job == job_ && progress_ != nullptr)
-        progress_->setText(workspace_
-                               .say({"Looking for the cause and a fix: rerun %1",
-                                     "正在查找原因和修复：第 %1 次重跑"})
-                               .arg(reruns));
+        progress_->setText(workspace_.say("Looking for the cause and a fix: rerun {}", reruns));
 }
 
 void ProblemsPanel::runFix(bool compares) {

@@ -110,14 +110,12 @@ void ProblemsPanel::fill() {
         for (std::size_t i = 0; i < found->list().size(); ++i) addProblem(*column, i);
         addSummary(*column);
     } else if (workspace_.isOpen()) {
-        addParagraph(
-            *column,
-            workspace_.say(job_ != 0 ? sim::Bilingual{"Looking for problems…", "正在查找问题……"}
-                           : isTruncated(workspace_.recording())
-                               ? truncated_notice
-                               : sim::Bilingual{"Problems are listed when the run has ended.",
-                                                "运行结束后列出问题。"}),
-            u"quiet"_s);
+        addParagraph(*column,
+                     workspace_.say(job_ != 0 ? msg("Looking for problems…")
+                                    : isTruncated(workspace_.recording())
+                                        ? truncated_notice
+                                        : msg("Problems are listed when the run has ended.")),
+                     u"quiet"_s);
     }
     column->addStretch();
     scroll_->setWidget(page);
@@ -141,8 +139,7 @@ void ProblemsPanel::addDetails(QBoxLayout& column, const sim::ListedProblem& pro
     const sim::Diagnosis* diagnosis = problems_ ? problems_->diagnosis() : nullptr;
     if (problems_) addParagraph(column, toQt(problems_->headline()), u"headline"_s);
     if (diagnosis != nullptr) {
-        addParagraph(column, workspace_.say({"Cause: %1", "原因：%1"}).arg(toQt(diagnosis->cause)),
-                     u"cause"_s)
+        addParagraph(column, workspace_.say("Cause: {}", toQt(diagnosis->cause)), u"cause"_s)
             ->setHidden(diagnosis->cause.empty());
         addSteps(column, *diagnosis);
     }
@@ -154,7 +151,7 @@ void ProblemsPanel::addDetails(QBoxLayout& column, const sim::ListedProblem& pro
     addParagraph(column, toQt(names_in_report(problem)), u"quiet"_s);
     if (problem.question.check == sim::crash_test_check) return;
     column.addWidget(panelButton(
-        u"link"_s, workspace_.say({"All reruns and Kafka's logs", "全部重跑和 Kafka 日志"}),
+        u"link"_s, workspace_.say("All reruns and Kafka's logs"),
         [this, check = toQt(problem.question.check)] { Q_EMIT explanationWanted(check); }));
 }
 
@@ -219,19 +216,17 @@ void ProblemsPanel::addRecords(QBoxLayout& column) {
 QWidget* ProblemsPanel::progressCard() {
     const bool is_diagnosed = problems_ && problems_->diagnosis() != nullptr;
     const auto [card, rows] = panelCard();
-    progress_ = addParagraph(
-        *rows,
-        workspace_.say(is_diagnosed ? sim::Bilingual{"Running with the fix…", "正在带着修复运行……"}
-                                    : sim::Bilingual{"Looking for the cause and a fix…",
-                                                     "正在查找原因和修复……"}));
+    progress_ =
+        addParagraph(*rows, workspace_.say(is_diagnosed ? msg("Running with the fix…")
+                                                        : msg("Looking for the cause and a fix…")));
     auto* bar = new QProgressBar;
     bar->setRange(0, 0);
     bar->setTextVisible(false);
     bar->setAccessibleName(progress_->text());
     rows->addWidget(bar);
-    rows->addWidget(panelButton(u"cancelDiagnosis"_s, workspace_.say({"Cancel", "取消"}),
-                                [this] { diagnose(false); }),
-                    0, Qt::AlignLeft);
+    rows->addWidget(
+        panelButton(u"cancelDiagnosis"_s, workspace_.say("Cancel"), [this] { diagnose(false); }), 0,
+        Qt::AlignLeft);
     return card;
 }
 
@@ -239,25 +234,22 @@ QWidget* ProblemsPanel::fixCard() {
     const sim::Diagnosis* diagnosis = problems_ ? problems_->diagnosis() : nullptr;
     if (diagnosis == nullptr || (diagnosis->advice.empty() && !was_canceled_)) return nullptr;
     const auto [card, rows] = panelCard();
-    addParagraph(*rows, workspace_.say({"Fix", "修复"}), u"title"_s);
+    addParagraph(*rows, workspace_.say("Fix"), u"title"_s);
     addParagraph(*rows, toQt(diagnosis->advice), u"advice"_s);
     if (diagnosis->fix) addParagraph(*rows, toQt(diagnosis->fix->result), u"quiet"_s);
     auto* buttons = new QHBoxLayout;
     buttons->setContentsMargins(grid, 0, grid, 0);
     rows->addLayout(buttons);
     if (diagnosis->fix) {
-        buttons->addWidget(panelButton(u"applyFix"_s,
-                                       workspace_.say({"Apply and replay", "应用并重放"}),
+        buttons->addWidget(panelButton(u"applyFix"_s, workspace_.say("Apply and replay"),
                                        [this] { runFix(false); }));
-        buttons->addWidget(panelButton(u"compareFix"_s,
-                                       workspace_.say({"Side by side", "并排对比"}),
-                                       [this] { runFix(true); }));
-    } else if (was_canceled_) {
         buttons->addWidget(
-            panelButton(u"findFix"_s, workspace_.say({"Look for a fix", "查找修复"}), [this] {
-                if (problems_) problems_->forget_diagnosis();
-                diagnose();
-            }));
+            panelButton(u"compareFix"_s, workspace_.say("Side by side"), [this] { runFix(true); }));
+    } else if (was_canceled_) {
+        buttons->addWidget(panelButton(u"findFix"_s, workspace_.say("Look for a fix"), [this] {
+            if (problems_) problems_->forget_diagnosis();
+            diagnose();
+        }));
     }
     return card;
 }
@@ -270,12 +262,10 @@ void ProblemsPanel::addSummary(QBoxLayout& column) {
     const std::string& language = workspace_.language();
     if (has_problems)
         column.addWidget(headingButton(
-            u"summary"_s,
-            (is_open ? u""_s : u"› "_s) + workspace_.say({"About this run", "关于这次运行"}),
+            u"summary"_s, (is_open ? u""_s : u"› "_s) + workspace_.say("About this run"),
             is_open ? u"title"_s : QString(), [this] { choose(std::nullopt); }));
     else if (run.report().verdict == sim::RunVerdict::as_expected)
-        addParagraph(column, workspace_.say({"No problems in this run", "这次运行没有问题"}),
-                     u"pass"_s);
+        addParagraph(column, workspace_.say("No problems in this run"), u"pass"_s);
     if (!is_open) return;
     if (run.report().verdict != sim::RunVerdict::as_expected)
         addParagraph(column, toQt(to_line(run.report(), language)), u"title"_s);
@@ -286,18 +276,16 @@ void ProblemsPanel::addSummary(QBoxLayout& column) {
         addParagraph(column, toQt(line), u"quiet"_s);
     auto* buttons = new QHBoxLayout;
     buttons->setContentsMargins(grid, 0, grid, 0);
-    buttons->addWidget(
-        panelButton(u"playRun"_s, workspace_.say({"Play from the start", "从头播放"}), [this] {
-            workspace_.playback()->toStart();
-            workspace_.playback()->play();
-        }));
+    buttons->addWidget(panelButton(u"playRun"_s, workspace_.say("Play from the start"), [this] {
+        workspace_.playback()->toStart();
+        workspace_.playback()->play();
+    }));
     buttons->addStretch();
     column.addLayout(buttons);
     if (run.was_served()) return;
     auto* next = new QHBoxLayout;
     next->setContentsMargins(grid, 0, grid, 0);
-    next->addWidget(panelButton(u"searchOthers"_s,
-                                workspace_.say({"Search for other failures", "搜索其他失败"}),
+    next->addWidget(panelButton(u"searchOthers"_s, workspace_.say("Search for other failures"),
                                 [this] { Q_EMIT searchWanted(); }));
     next->addStretch();
     column.addLayout(next);

@@ -18,39 +18,28 @@
 namespace brokerscope::gui {
 
 using sim::Check;
-using sim::scene::Bilingual;
 using namespace Qt::StringLiterals;
 
 namespace {
 
 struct Row {
     Check check;
-    Bilingual promise;
+    Translatable promise;
     std::string_view broken_in;  ///< id of a scenario
 };
 constexpr std::array<Row, 9> rows{{
-    {Check::lost_acked,
-     {"No acknowledged record is lost", "已确认的消息不会丢失"},
-     "loss-acks1-crash"},
-    {Check::lost_unheard,
-     {"The application notices every failed send", "应用会发现每一次发送失败"},
+    {Check::lost_acked, msg("No acknowledged record is lost"), "loss-acks1-crash"},
+    {Check::lost_unheard, msg("The application notices every failed send"),
      "loss-unhandled-failure"},
-    {Check::lost_delivery,
-     {"Consumers receive every committed record", "消费者能读到所有已提交的消息"},
+    {Check::lost_delivery, msg("Consumers receive every committed record"),
      "repl-unclean-election"},
-    {Check::dup_log, {"No record is written twice", "没有消息会写入两次"}, "dup-lost-response"},
-    {Check::dup_effect,
-     {"No side effect happens twice", "没有业务效果会生效两次"},
-     "dup-lost-response"},
-    {Check::lost_effect, {"No side effect is missed", "每个业务效果都会生效"}, "loss-acks0"},
-    {Check::order_log,
-     {"Records are stored in send order", "消息按发送顺序写入"},
-     "order-retry-inflight"},
-    {Check::order_key,
-     {"Records with the same key are processed in order", "同一个键的消息按顺序处理"},
+    {Check::dup_log, msg("No record is written twice"), "dup-lost-response"},
+    {Check::dup_effect, msg("No side effect happens twice"), "dup-lost-response"},
+    {Check::lost_effect, msg("No side effect is missed"), "loss-acks0"},
+    {Check::order_log, msg("Records are stored in send order"), "order-retry-inflight"},
+    {Check::order_key, msg("Records with the same key are processed in order"),
      "order-consumer-workers"},
-    {Check::order_global,
-     {"All records are processed in one global order", "所有消息按同一个顺序处理"},
+    {Check::order_global, msg("All records are processed in one global order"),
      "order-global-triple"},
 }};
 
@@ -90,7 +79,7 @@ PromisesPage::PromisesPage(Workspace& workspace, QWidget* parent)
 
 void PromisesPage::refresh() {
     if (!workspace_.isOpen()) return;
-    setWindowTitle(workspace_.say({"Guarantees of this configuration", "这些配置能承诺什么"}));
+    setWindowTitle(workspace_.say("Guarantees of this configuration"));
     page_->setAccessibleName(windowTitle());
     page_->setHtml(u"<h2>%1</h2>"_s.arg(windowTitle()) + settings() + promises() + price());
 }
@@ -109,12 +98,8 @@ QString PromisesPage::settings() const {
             terms->retries_once == sim::because::no_idempotence ? u"false"_s : u"true"_s));
     }
     for (const scenario::Topic& topic : story.cluster.topics)
-        add(workspace_
-                .say({"%1: replication.factor=%2, min.insync.replicas=%3",
-                      "%1：%2 个副本，min.insync.replicas=%3"})
-                .arg(toQt(topic.name))
-                .arg(topic.replication_factor)
-                .arg(sim::effective_min_isr(story, topic)));
+        add(workspace_.say("{}: replication.factor={}, min.insync.replicas={}", toQt(topic.name),
+                           topic.replication_factor, sim::effective_min_isr(story, topic)));
     return u"<p>%1</p>"_s.arg(text);
 }
 
@@ -132,11 +117,10 @@ QString PromisesPage::promises() const {
             u"<tr><td><b style='color:%1'>%2</b></td><td><b>%3</b></td><td>%4</td>"
             u"<td><a href='scenario:%5' style='color:%6'>%7</a></td></tr>"_s.arg(
                 colourOf(given ? theme.good : theme.violation).name(),
-                given ? workspace_.say({"✓ guaranteed", "✓ 保证"})
-                      : workspace_.say({"✗ not guaranteed", "✗ 不保证"}),
+                given ? workspace_.say("✓ guaranteed") : workspace_.say("✗ not guaranteed"),
                 workspace_.say(row.promise),
                 toQt(sim::in_words(promise->second, language)).toHtmlEscaped(), toQt(row.broken_in),
-                accentOf(theme).name(), workspace_.say({"see it fail", "看它如何被打破"}));
+                accentOf(theme).name(), workspace_.say("see it fail"));
     }
     return text + u"</table>"_s;
 }
@@ -149,11 +133,9 @@ QString PromisesPage::price() const {
         const auto at = metrics.find(name);
         return at == metrics.end() ? u"—"_s : durationText(core::nanoseconds(at->second));
     };
-    return u"<p>%1</p>"_s.arg(
-        workspace_
-            .say({"Produce latency in this run: %1 at the median and %2 at the 99th percentile.",
-                  "这次运行的代价：send() 的中位耗时为 %1，99 分位为 %2。"})
-            .arg(time("produce.latency.p50_ns"), time("produce.latency.p99_ns")));
+    return u"<p>%1</p>"_s.arg(workspace_.say(
+        "Produce latency in this run: {} at the median and {} at the 99th percentile.",
+        time("produce.latency.p50_ns"), time("produce.latency.p99_ns")));
 }
 
 }  // namespace brokerscope::gui

@@ -81,22 +81,19 @@ SearchPanel::SearchPanel(Workspace& workspace, QWidget* parent)
     connect(&workspace_, &Workspace::progressed, this,
             [this](quint64 job, double, const QString& runs) {
                 if (job != job_) return;
-                status_ =
-                    workspace_
-                        .say({"Minimizing the run: %1 runs so far", "正在最小化：已运行 %1 次"})
-                        .arg(runs);
+                status_ = workspace_.say("Minimizing the run: {} runs so far", runs);
                 refresh();
             });
     retranslate();
 }
 
 void SearchPanel::retranslate() {
-    guarantee_->setAccessibleName(workspace_.say({"Guarantee", "保证"}));
-    models_->setAccessibleName(workspace_.say({"Faults", "故障"}));
-    models_->setItemText(0, workspace_.say({"Usual faults", "常见故障"}));
-    models_->setItemText(1, workspace_.say({"All faults (slower)", "所有故障（较慢）"}));
-    table_->setAccessibleName(workspace_.say({"Coverage", "覆盖范围"}));
-    progress_->setAccessibleName(workspace_.say({"Progress of the search", "搜索进度"}));
+    guarantee_->setAccessibleName(workspace_.say("Guarantee"));
+    models_->setAccessibleName(workspace_.say("Faults"));
+    models_->setItemText(0, workspace_.say("Usual faults"));
+    models_->setItemText(1, workspace_.say("All faults (slower)"));
+    table_->setAccessibleName(workspace_.say("Coverage"));
+    progress_->setAccessibleName(workspace_.say("Progress of the search"));
     if (report_) fillTable(*report_);
     refresh();
 }
@@ -132,7 +129,7 @@ void SearchPanel::start() {
     searched_ = workspace_.sharedRecording();
     searched_name_ =
         toQt(workspace_.branches().at(static_cast<std::size_t>(workspace_.currentBranch())).name);
-    status_ = workspace_.say({"Listing the protocol steps…", "正在列出协议步骤……"});
+    status_ = workspace_.say("Listing the protocol steps…");
     job_ = workspace_.engine().postAside(
         [run = workspace_.sharedRecording(), question,
          language = workspace_.language()](const JobControl& control) {
@@ -169,7 +166,7 @@ void SearchPanel::advance() {
 
 void SearchPanel::minimize(std::uint64_t seed) {
     stop();
-    status_ = workspace_.say({"Minimizing the run…", "正在最小化……"});
+    status_ = workspace_.say("Minimizing the run…");
     job_ = workspace_.engine().postAside(
         [search = search_, seed](const JobControl& control) {
             return caught([&] {
@@ -191,24 +188,22 @@ void SearchPanel::minimize(std::uint64_t seed) {
 }
 
 void SearchPanel::refresh() {
-    button_->setText(workspace_.say(job_ != 0 ? sim::Bilingual{"Stop", "停止"}
-                                    : report_ ? sim::Bilingual{"Search again", "重新搜索"}
-                                              : sim::Bilingual{"Search", "搜索"}));
+    button_->setText(workspace_.say(job_ != 0 ? msg("Stop")
+                                    : report_ ? msg("Search again")
+                                              : msg("Search")));
     progress_->setVisible(job_ != 0);
     progress_->setRange(0, status_.isEmpty() ? 1000 : 0);
     progress_->setValue(report_ ? qRound(report_->part * 1000) : 0);
     // A pass must not seem to be about a run that has changed since.
     const bool is_stale = report_ && searched_.lock() != workspace_.sharedRecording();
-    const QString result = !report_ ? workspace_.say({"Search for faults", "搜索故障"})
-                           : is_stale
-                               ? workspace_.say({"In the branch “%1”: %2", "在分支“%1”中：%2"})
-                                     .arg(searched_name_, toQt(report_->headline))
-                               : toQt(report_->headline);
+    const QString result = !report_   ? workspace_.say("Search for faults")
+                           : is_stale ? workspace_.say("In the branch “{}”: {}", searched_name_,
+                                                       toQt(report_->headline))
+                                      : toQt(report_->headline);
     headline_->setText(status_.isEmpty() ? result : status_);
     QStringList lines;
     if (report_ && report_->has_failed)
-        lines << workspace_.say({"Click a failing cell to open its minimized run.",
-                                 "点击失败的单元格可打开最小化后的运行。"});
+        lines << workspace_.say("Click a failing cell to open its minimized run.");
     for (const std::string& sentence : report_ ? report_->sentences : std::vector<std::string>{})
         lines << toQt(sentence);
     details_->setText(lines.join(u' '));

@@ -94,11 +94,10 @@ void ServeBar::refresh() {
     const bool is_up = !state.bootstrap.isEmpty();
     for (QPushButton* button : {copy_, follow_}) button->setEnabled(is_up);
     where_->setText(is_up ? u"bootstrap.servers=%1"_s.arg(state.bootstrap)
-                          : workspace_.say({"Starting the cluster…", "集群正在启动……"}));
+                          : workspace_.say("Starting the cluster…"));
     QString who = state.programs.isEmpty()
-                      ? workspace_.say({"No clients connected", "没有客户端连接"})
-                      : workspace_.say({"Connected: %1", "已连接：%1"})
-                            .arg(state.programs.join(workspace_.say({", ", "、"})));
+                      ? workspace_.say("No clients connected")
+                      : workspace_.say("Connected: {}", state.programs.join(workspace_.say(", ")));
     if (!state.notes.isEmpty()) who += u" · "_s + state.notes.last();
     who_->setText(who);
     who_->setToolTip(state.notes.isEmpty() ? QString()
@@ -106,12 +105,11 @@ void ServeBar::refresh() {
 }
 
 void ServeBar::retranslate() {
-    copy_->setText(workspace_.say({"Copy", "复制"}));
-    copy_->setAccessibleName(workspace_.say({"Copy bootstrap.servers", "复制 bootstrap.servers"}));
-    follow_->setText(workspace_.say({"Live", "实时"}));
-    follow_->setToolTip(workspace_.say(
-        {"Watch clients in real time and inject faults", "实时显示程序的行为，并可对集群操作"}));
-    end_->setText(workspace_.say({"Stop", "结束"}));
+    copy_->setText(workspace_.say("Copy"));
+    copy_->setAccessibleName(workspace_.say("Copy bootstrap.servers"));
+    follow_->setText(workspace_.say("Live"));
+    follow_->setToolTip(workspace_.say("Watch clients in real time and inject faults"));
+    end_->setText(workspace_.say("Stop"));
     refresh();
 }
 

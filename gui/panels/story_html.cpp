@@ -16,7 +16,7 @@ public:
     Html(const sim::scene::Theme& theme, std::string_view language)
         : theme_(theme), language_(language) {}
 
-    void heading(sim::Bilingual title) {
+    void heading(Translatable title) {
         text_ += u"<p style='margin:12px 0 4px 0'><b>%1</b></p>"_s.arg(toQt(title.in(language_)));
     }
     void headline(const std::string& text) {
@@ -28,7 +28,7 @@ public:
     void paragraph(const std::string& text) {
         text_ += u"<p style='margin:2px 0'>%1</p>"_s.arg(toQt(text).toHtmlEscaped());
     }
-    void labeled(sim::Bilingual label, const std::string& text) {
+    void labeled(Translatable label, const std::string& text) {
         if (text.empty()) return;
         text_ += u"<p style='margin:4px 0'><b>%1</b> %2</p>"_s.arg(toQt(label.in(language_)),
                                                                    toQt(text).toHtmlEscaped());

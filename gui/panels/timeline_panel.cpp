@@ -162,9 +162,9 @@ sim::scene::DrawList TimelinePanel::picture(sim::scene::Size size) {
     sim::stage::Transport transport = sim::transport_of(*workspace_.playback(), state());
     transport.can_undo = workspace_.canUndo();
     if (!acting_ && std::ssize(workspace_.branches()) > rows())
-        transport.more = {{"branches", fromQt(workspace_.say({"Branches…", "分支…"}))}};
+        transport.more = {{"branches", fromQt(workspace_.say("Branches…"))}};
     if (!in_lesson_ && isSandbox(workspace_.recording()))
-        transport.more.push_back({"sandbox", fromQt(workspace_.say({"Back to live", "回到实时"}))});
+        transport.more.push_back({"sandbox", fromQt(workspace_.say("Back to live"))});
     return sim::scene::scaled(
         sim::stage::draw(transport, workspace_.look({size.width / scale(), size.height / scale()})),
         scale());

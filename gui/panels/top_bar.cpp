@@ -111,10 +111,10 @@ void TopBar::fillMenus() {
             if (command.group != group || !command.in_menu) continue;
             QMenu* into = menu;
             if (const auto title = command.submenu) {
-                into = menu->findChild<QMenu*>(toQt(title->en));
+                into = menu->findChild<QMenu*>(toQt(title->english));
                 if (into == nullptr) {
                     into = menu->addMenu(QString());
-                    into->setObjectName(toQt(title->en));
+                    into->setObjectName(toQt(title->english));
                     submenus_.emplace_back(*title, into);
                 }
             }
@@ -156,10 +156,10 @@ void TopBar::refresh() {
         menu->setTitle(workspace_.say(title));
         menu->setAccessibleName(menu->title());
     }
-    menu_->setAccessibleName(workspace_.say({"Menu", "菜单"}));
-    search_->setPlaceholderText(workspace_.say({"Search the lessons", "搜索课程"}));
+    menu_->setAccessibleName(workspace_.say("Menu"));
+    search_->setPlaceholderText(workspace_.say("Search the lessons"));
     search_->setAccessibleName(search_->placeholderText());
-    variant_->setAccessibleName(workspace_.say({"Variant", "变体"}));
+    variant_->setAccessibleName(workspace_.say("Variant"));
 
     showVariants();
     fit();
@@ -193,7 +193,7 @@ void TopBar::showVariants() {
     variant_->clear();
     if (page_ != Page::run || !workspace_.isOpen()) return;
     const scenario::Scenario& scenario = workspace_.recording().scenario();
-    variant_->addItem(workspace_.say({"Base scenario", "原场景"}), QString());
+    variant_->addItem(workspace_.say("Base scenario"), QString());
     const auto title_of = [&](const scenario::VariantInfo& variant) {
         const std::string& title = variant.title.in(workspace_.language());
         return toQt(title.empty() ? variant.name : title);

@@ -51,7 +51,7 @@ private:
     Workspace& workspace_;
     Commands& commands_;
     std::map<QString, QToolButton*> buttons_;  // by command
-    std::vector<std::pair<sim::scene::Bilingual, QMenu*>> submenus_;
+    std::vector<std::pair<Translatable, QMenu*>> submenus_;
     QLabel* title_;
     QComboBox* variant_;
     QLineEdit* search_;

@@ -45,7 +45,7 @@ void TracksPanel::showEvent(QShowEvent* event) {
 }
 
 void TracksPanel::measure() {
-    setAccessibleName(workspace_.say({"Tracks", "轨道"}));
+    setAccessibleName(workspace_.say("Tracks"));
     workspace_.engine().cancel(std::exchange(job_, 0));
     is_current_ = isVisible() && workspace_.isOpen();
     if (!is_current_) return tracks_.reset();

@@ -112,11 +112,10 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
 }
 
 void VerdictPanel::retranslate() {
-    closed_->setText(
-        workspace_.say({"The verdict appears at the end of the run.", "运行结束时给出结论。"}));
-    reveal_->setText(workspace_.say({"Reveal results", "现在就全部显示"}));
-    table_->setAccessibleName(workspace_.say({"Check results", "预期与实际"}));
-    story_->setAccessibleName(workspace_.say({"Explanation", "解释"}));
+    closed_->setText(workspace_.say("The verdict appears at the end of the run."));
+    reveal_->setText(workspace_.say("Reveal results"));
+    table_->setAccessibleName(workspace_.say("Check results"));
+    story_->setAccessibleName(workspace_.say("Explanation"));
     showVerdict();
 }
 

@@ -20,11 +20,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// For scripts, and for a screen reader.
-std::pair<QString, sim::Bilingual> namesOf(sim::View view) {
-    if (view == sim::View::space_time) return {u"spaceTime"_s, {"Space-time diagram", "时空图"}};
-    if (view == sim::View::load) return {u"load"_s, {"Throughput and lag", "到达与积压"}};
-    if (view == sim::View::disk) return {u"disk"_s, {"Disk", "磁盘"}};
-    return {u"stage"_s, {"Stage", "舞台"}};
+std::pair<QString, Translatable> namesOf(sim::View view) {
+    if (view == sim::View::space_time) return {u"spaceTime"_s, msg("Space-time diagram")};
+    if (view == sim::View::load) return {u"load"_s, msg("Throughput and lag")};
+    if (view == sim::View::disk) return {u"disk"_s, msg("Disk")};
+    return {u"stage"_s, msg("Stage")};
 }
 
 }  // namespace
@@ -242,17 +242,15 @@ void WorldPanel::askWhatToFind() {
     auto* dialog = new QInputDialog(this);
     dialog->setObjectName(u"findDialog"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace_.say({"Find in log", "在日志中查找"}));
-    dialog->setLabelText(workspace_.say(
-        {"Offset (such as 4711) or time (such as 3.2s):", "偏移量（如 4711）或时间（如 3.2s）："}));
-    dialog->setOkButtonText(workspace_.say({"Find", "查找"}));
-    dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
+    dialog->setWindowTitle(workspace_.say("Find in log"));
+    dialog->setLabelText(workspace_.say("Offset (such as 4711) or time (such as 3.2s):"));
+    dialog->setOkButtonText(workspace_.say("Find"));
+    dialog->setCancelButtonText(workspace_.say("Cancel"));
     connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& what) {
         if (workspace_.viewer().find_on_disk(*workspace_.playback(), fromQt(what.trimmed())))
             return refresh();
         Q_EMIT workspace_.failed(
-            workspace_.say({"Enter an offset such as 4711 or a time such as 3.2s.",
-                            "请输入偏移量（如 4711）或时间（如 3.2s）。"}));
+            workspace_.say("Enter an offset such as 4711 or a time such as 3.2s."));
     });
     dialog->open();
 }

@@ -65,13 +65,13 @@ bool SandboxPage::save(const QString& path) {
     const std::string text = screen_.saved_text();
     const SaveResult saved =
         saveFile(path, QByteArrayView(text), FileKind::scenario, workspace_.language());
-    Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(path) : saved.error());
+    Q_EMIT told(saved ? workspace_.say("Saved: {}", path) : saved.error());
     return saved.has_value();
 }
 
 void SandboxPage::askWhereToSave() {
-    auto* dialog = new QFileDialog(this, workspace_.say({"Save the sandbox", "保存沙盒"}),
-                                   u"sandbox.yaml"_s, u"*.yaml"_s);
+    auto* dialog =
+        new QFileDialog(this, workspace_.say("Save the sandbox"), u"sandbox.yaml"_s, u"*.yaml"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(u"yaml"_s);

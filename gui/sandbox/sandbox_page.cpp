@@ -56,7 +56,7 @@ SandboxPage::SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent
     // Records come and go, so the keyboard reaches them through the scoreboard.
     setWalks({"button:", "node:", "group:", "partition:"});
     const auto look = [this] {
-        setAccessibleName(workspace_.say({"Sandbox", "沙盒"}));
+        setAccessibleName(workspace_.say("Sandbox"));
         refresh();
     };
     for (const auto signal :
@@ -189,16 +189,14 @@ void SandboxPage::keyPressEvent(QKeyEvent* event) {
 }
 
 void SandboxPage::askForKey() {
-    askForText(workspace_.say({"Record key", "消息的键"}),
-               workspace_.say({"Key of the records that you send (empty for none):",
-                               "你发送的消息的键（留空表示没有键）："}),
+    askForText(workspace_.say("Record key"),
+               workspace_.say("Key of the records that you send (empty for none):"),
                screen_.state().key, &sandbox::Screen::set_key);
 }
 
 void SandboxPage::askForValue() {
-    askForText(workspace_.say({"Record value", "消息的值"}),
-               workspace_.say({"Value of the records that you send (empty for a number):",
-                               "你发送的消息的值（留空则使用数字）："}),
+    askForText(workspace_.say("Record value"),
+               workspace_.say("Value of the records that you send (empty for a number):"),
                screen_.state().value, &sandbox::Screen::set_value);
 }
 
@@ -208,8 +206,8 @@ void SandboxPage::askForText(const QString& title, const QString& label, const s
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(title);
     dialog->setLabelText(label);
-    dialog->setOkButtonText(workspace_.say({"OK", "确定"}));
-    dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
+    dialog->setOkButtonText(workspace_.say("OK"));
+    dialog->setCancelButtonText(workspace_.say("Cancel"));
     dialog->setTextValue(toQt(text));
     connect(dialog, &QInputDialog::textValueSelected, this, [this, set](const QString& entered) {
         (screen_.*set)(fromQt(entered));

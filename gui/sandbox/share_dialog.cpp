@@ -26,16 +26,13 @@ QString packed(const std::string& text) {
 QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* parent) {
     auto* dialog = new QDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace.say({"Share link", "分享链接"}));
+    dialog->setWindowTitle(workspace.say("Share link"));
     QLabel* about = plainLabel(
         dialog,
         workspace.say(
-            {"The link holds a whole run or names a lesson step, and nothing is uploaded. It "
-             "opens on any site "
-             "that was made with “brokerscope lesson site”. Without a site, save a file instead.",
-             "链接包含整个运行或指向课程的一步，不会上传任何内容。"
-             "用 brokerscope lesson site 生成的网站都能打开它。"
-             "没有网站时，请改为保存文件。"}));
+            "The link holds a whole run or names a lesson step, and nothing is uploaded. It "
+            "opens on any site "
+            "that was made with “brokerscope lesson site”. Without a site, save a file instead."));
     about->setWordWrap(true);
     const QString key = u"sandbox/site"_s;
     auto* site = new QLineEdit(workspace.settings().text(key), dialog);
@@ -45,12 +42,10 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
     link->setObjectName(u"shareLink"_s);
     link->setReadOnly(true);
     link->setMaxLength(INT_MAX);
-    link->setPlaceholderText(
-        workspace.say({"Enter the site's address first.", "请先输入网站地址。"}));
-    auto* copy = new QPushButton(workspace.say({"Copy link", "复制链接"}), dialog);
+    link->setPlaceholderText(workspace.say("Enter the site's address first."));
+    auto* copy = new QPushButton(workspace.say("Copy link"), dialog);
     copy->setDefault(true);
-    auto* embed = new QPushButton(
-        workspace.say({"Copy embed code for slides", "复制幻灯片嵌入代码"}), dialog);
+    auto* embed = new QPushButton(workspace.say("Copy embed code for slides"), dialog);
     embed->setObjectName(u"shareEmbed"_s);
     const auto update = [=] {
         const QUrl url = QUrl::fromUserInput(site->text());
@@ -80,8 +75,8 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
     auto* rows = new QFormLayout(dialog);
     rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
     rows->addRow(about);
-    rows->addRow(workspace.say({"Site", "网站"}), site);
-    rows->addRow(workspace.say({"Link", "链接"}), link);
+    rows->addRow(workspace.say("Site"), site);
+    rows->addRow(workspace.say("Link"), link);
     rows->addRow(copy);
     rows->addRow(embed);
     dialog->resize(70 * grid, dialog->heightForWidth(70 * grid));

@@ -9,9 +9,8 @@ import type { Action, Reply } from './protocol.js'
 export function showTargets(app: App, targets: NonNullable<Reply['targets']>): void {
   const entries = targets.map(({ entity, name, state }) =>
     entry(name, state, () => void app.command({ do: 'actions', entity })))
-  showDialog(say('Choose a target', '选择目标'), ...entries, entries.length === 0 && h('p', '',
-    say('No action is possible at this moment. Move to another one, or undo your last action.',
-      '此刻无法操作。请换一个时刻，或撤销上一个操作。')))
+  showDialog(say('Choose a target'), ...entries, entries.length === 0 && h('p', '',
+    say('No action is possible at this moment. Move to another one, or undo your last action.')))
 }
 
 export function showActions(app: App, { entity, actions }: NonNullable<Reply['menu']>): void {
@@ -22,10 +21,10 @@ export function showActions(app: App, { entity, actions }: NonNullable<Reply['me
   const possible = actions.filter(action => !action.whyNot)
   const refused = actions.filter(action => action.whyNot)
   showDialog(
-    say('Choose an action', '选择操作'),
+    say('Choose an action'),
     ...possible.map(action => entry(action.title, action.meaning, () => choose(action))),
     refused.length > 0 && h('details', { open: possible.length === 0 },
-      h('summary', '', say('Not possible now', '现在不可用')),
+      h('summary', '', say('Not possible now')),
       ...refused.map(({ title, whyNot }) => h('p', '', title, h('small', '', whyNot)))))
 }
 
@@ -36,16 +35,13 @@ export function showChoices(app: App, { title, entries }: NonNullable<Reply['cho
 
 /** Opens the run of the live sandbox or of a lesson as a document. */
 export const editButton = (app: App): HTMLElement =>
-  button(say('Edit', '编辑'), () => void app.command({ do: 'document' }))
+  button(say('Edit'), () => void app.command({ do: 'document' }))
 
 export function showSaving(app: App, isLesson: boolean): void {
   const save = (kind: string) => () => void app.command({ do: 'save', kind })
   showDialog(
-    say('Save', '保存'),
-    entry(say('Scenario', '场景'), say('This run with your actions, for brokerscope run.',
-      '本次运行及你的操作，可用于 brokerscope run。'), save('scenario')),
-    entry(say('Trace', '轨迹'), say('Every event of this run, for brokerscope replay.',
-      '本次运行的全部事件，可用于 brokerscope replay。'), save('trace')),
-    isLesson && entry(say('Lesson', '课程'), say('The file that this lesson is written in.',
-      '这一课所在的文件。'), save('lesson')))
+    say('Save'),
+    entry(say('Scenario'), say('This run with your actions, for brokerscope run.'), save('scenario')),
+    entry(say('Trace'), say('Every event of this run, for brokerscope replay.'), save('trace')),
+    isLesson && entry(say('Lesson'), say('The file that this lesson is written in.'), save('lesson')))
 }

@@ -24,7 +24,7 @@ export function section(title: string, lead: string, cards: HTMLElement[]): HTML
     h('div', 'cards', ...cards))
 }
 
-export const nothingFound = () => h('p', 'quiet', say('Nothing matches your search.', '没有找到匹配的内容。'))
+export const nothingFound = () => h('p', 'quiet', say('Nothing matches your search.'))
 export const linkTo = (key: string, id: string) => `#${key}=${encodeURIComponent(id)}`
 
 export async function libraryPage(app: App): Promise<Page> {
@@ -43,18 +43,17 @@ export async function libraryPage(app: App): Promise<Page> {
   }
   search('')
   const kept = keptDocument()
-  return listPage(say('Library', '场景库'),
+  return listPage(say('Library'),
     say('Each scenario reproduces one behavior or incident. Play it, add your own faults, and ' +
-      'have the result explained.',
-      '每个场景重现一种行为或一次事故。你可以播放它、加入自己的故障，并查看对结果的解释。'),
-    h('div', 'row', searchBox(say('Search scenarios', '搜索场景'), search),
-      kept && button(say('Continue: ', '继续：') + kept.continues,
+      'have the result explained.'),
+    h('div', 'row', searchBox(say('Search scenarios'), search),
+      kept && button(say('Continue: ') + kept.continues,
         () => void app.go({ text: kept.text, at: kept.at }))), list)
 }
 
 export async function glossaryPage(app: App): Promise<Page> {
   const { terms } = await app.remote.call<{ terms: Term[] }>({ do: 'glossary' })
-  return listPage(say('Glossary', '术语'),
-    say('The terms of the course, in the order in which you meet them.', '课程中的术语，按出现顺序排列。'),
+  return listPage(say('Glossary'),
+    say('The terms of the course, in the order in which you meet them.'),
     h('dl', '', ...terms.flatMap(({ name, text }) => [h('dt', '', name), h('dd', '', text)])))
 }

@@ -10,22 +10,22 @@ import { say } from './preferences.js'
 import type { Course, LessonCard, Module, Track } from './protocol.js'
 import { describeStudent } from './student.js'
 
-const inMinutes = (minutes: number | string) => say(`${minutes} min`, `${minutes} 分钟`)
+const inMinutes = (minutes: number | string) => say('{} min', minutes)
 
 function lessonCard({ id, title, question, minutes, isLab, isFinished }: LessonCard) {
   return h('a', { className: isLab ? 'card lab' : 'card', href: linkTo('lesson', id) },
     h('b', '', title), h('span', '', question),
-    h('small', '', isLab && say('Lab · ', '实验 · '), inMinutes(minutes),
-      isFinished && h('span', 'good', say(' ✓ finished', ' ✓ 已完成'))))
+    h('small', '', isLab && say('Lab · '), inMinutes(minutes),
+      isFinished && h('span', 'good', say(' ✓ finished'))))
 }
 
 function moduleSection({ title, question, lessons, further, labs, discuss, from, to }: Module) {
   const part = section(discuss ? `${title} · ${inMinutes(`${from}–${to}`)}` : title, question,
     [...lessons, ...labs].map(lessonCard))
-  if (discuss) part.append(h('p', 'discuss', h('b', '', say('Discuss: ', '讨论：')), discuss))
+  if (discuss) part.append(h('p', 'discuss', h('b', '', say('Discuss: ')), discuss))
   if (further.length > 0) {
     part.append(h('details', '',
-      h('summary', '', say(`Optional lessons (${further.length})`, `选学（${further.length} 课）`)),
+      h('summary', '', say('Optional lessons ({})', further.length)),
       h('div', 'cards', ...further.map(lessonCard))))
   }
   return part
@@ -34,25 +34,22 @@ function moduleSection({ title, question, lessons, further, labs, discuss, from,
 function answersForm(app: App, { name, student }: Course, onchange: (student: string) => void) {
   const field = (label: string, value: string) =>
     h('input', { value, placeholder: label, ariaLabel: label, maxLength: 200 })
-  const input = Object.assign(field(say('Your name', '你的名字'), name), { required: true })
-  const id = field(say('Student ID, for labs', '学号（用于实验）'), student)
+  const input = Object.assign(field(say('Your name'), name), { required: true })
+  const id = field(say('Student ID, for labs'), student)
   id.onchange = () => onchange(id.value)
   const save = async () => {
     saveFile(`${input.value}.json`, await describeStudent(app, { name: input.value }))
-    notify(say('Saved to your Downloads folder. Submit this file to your teacher.',
-      '已存到下载文件夹，把这个文件交给老师。'))
+    notify(say('Saved to your Downloads folder. Submit this file to your teacher.'))
   }
   const onsubmit = (event: Event) => {
     event.preventDefault()
     save().catch(app.report)
   }
-  return h('section', 'answers', h('h2', '', say('Your answers', '你的答案')),
-    h('p', 'quiet', say(
-      'They stay in this browser. Only the first answer to each question counts. ' +
-        'A lab counts only for the ID with which you did it.',
-      '答案只保存在此浏览器中。每道题只记第一次作答。实验只对做实验时所用的学号有效。')),
+  return h('section', 'answers', h('h2', '', say('Your answers')),
+    h('p', 'quiet', say('They stay in this browser. Only the first answer to each question counts. ' +
+        'A lab counts only for the ID with which you did it.')),
     h('form', { className: 'row', onsubmit }, input, id,
-      h('button', '', say('Save my answers', '保存我的答案'))))
+      h('button', '', say('Save my answers'))))
 }
 
 export async function coursePage(app: App): Promise<Page> {
@@ -76,24 +73,23 @@ export async function coursePage(app: App): Promise<Page> {
     const next = core.find(one => !one.isFinished)
     start.hidden = !next
     start.href = linkTo('lesson', next?.id ?? '')
-    fill(start, next === core[0] ? say('Start: ', '开始：') : say('Continue: ', '继续：'), next?.title)
+    fill(start, next === core[0] ? say('Start: ') : say('Continue: '), next?.title)
   }
   const search = async (text: string) => {
     if (!text) return show()
     const { lessons } = await app.remote.call<{ lessons: string[] }>({ do: 'search', text })
     if (box.value.trim() !== text) return
     const cards = lessons.flatMap(id => course.all.find(one => one.id === id) ?? []).map(lessonCard)
-    fill(list, cards.length > 0 ? section(say('Lessons', '课程'), '', cards) : nothingFound())
+    fill(list, cards.length > 0 ? section(say('Lessons'), '', cards) : nothingFound())
   }
-  const box = searchBox(say('Ask: why did a record arrive twice?', '提个问题：消息为什么重复？'),
+  const box = searchBox(say('Ask: why did a record arrive twice?'),
     text => void search(text).catch(app.report))
   // A site for one track has nothing to choose.
   const only = course.tracks.length === 1 ? course.tracks.find(one => one.isChosen) : undefined
   show()
-  const glossary = h('a', { className: 'button', href: '#glossary' }, say('Glossary', '术语'))
-  return listPage(only?.title ?? say('Learn message queues with Kafka', '以 Kafka 为例学消息队列'),
-    only?.summary ?? say('Each lesson asks for your prediction, shows the result and lets you break the cluster.',
-      '每一课先请你预测，再展示结果，然后让你亲手弄坏集群。'),
+  const glossary = h('a', { className: 'button', href: '#glossary' }, say('Glossary'))
+  return listPage(only?.title ?? say('Learn message queues with Kafka'),
+    only?.summary ?? say('Each lesson asks for your prediction, shows the result and lets you break the cluster.'),
     tracks, h('div', 'row', box, glossary, start), list,
     answersForm(app, course, student => change({ student })))
 }

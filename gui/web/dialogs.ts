@@ -6,7 +6,7 @@ import { say } from './preferences.js'
 /** There is at most one dialog. Escape and a click beside it close it. */
 export function showDialog(title: string, ...content: (Node | false)[]): HTMLDialogElement {
   closeDialog()
-  const close = iconButton('close', say('Close', '关闭'), closeDialog, 'flat')
+  const close = iconButton('close', say('Close'), closeDialog, 'flat')
   const body = h('div', 'body', h('h2', '', title), ...content, close)
   const dialog = document.body.appendChild(h('dialog', { ariaLabel: title }, body))
   dialog.onclose = () => dialog.remove()
@@ -22,12 +22,12 @@ export function closeDialog(): void {
 }
 
 export function showError(message: string): void {
-  showDialog(say('That did not work', '操作未成功'), h('p', { className: 'error' }, message))
+  showDialog(say('That did not work'), h('p', { className: 'error' }, message))
 }
 
 export function askForText(label: string, value: string, onenter: (text: string) => void): void {
   const input = h('input', { value, ariaLabel: label, maxLength: 200 })
-  const form = h('form', 'row', input, h('button', 'primary', say('OK', '确定')))
+  const form = h('form', 'row', input, h('button', 'primary', say('OK')))
   form.onsubmit = event => {
     event.preventDefault()
     closeDialog()
@@ -78,7 +78,7 @@ export class ProgressBox {
       return
     }
     setText(this.text, progress.text)
-    setText(this.cancel, say('Cancel', '取消'))
+    setText(this.cancel, say('Cancel'))
     if (progress.part < 0) this.bar.removeAttribute('value')
     else this.bar.value = progress.part
     this.timer ??= setTimeout(() => { this.element.hidden = false }, 300)

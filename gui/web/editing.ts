@@ -24,7 +24,7 @@ export class EditPanel {
 
   constructor(private readonly app: App, private readonly onChanged: () => void) {
     this.settings = new SettingsPanel(app, onChanged)
-    this.tabs = [say('Settings', '配置'), say('Text', '文本')].map((name, place) =>
+    this.tabs = [say('Settings'), say('Text')].map((name, place) =>
       button(name, () => void this.showTab(place === 1).catch(app.report), 'flat'))
     this.tabs[0].ariaCurrent = 'true'
     this.element = h('section', { className: 'edit', hidden: true },
@@ -52,8 +52,7 @@ export class EditPanel {
     if (isText) {
       await (this.loading ??= this.load().catch((error: unknown) => {
         this.loading = undefined
-        throw new Error(say('The text editor could not be loaded. It needs a connection the first time.',
-          '无法加载文本编辑器。第一次使用时需要联网。'), { cause: error })
+        throw new Error(say('The text editor could not be loaded. It needs a connection the first time.'), { cause: error })
       }))
     }
     this.settings.element.hidden = isText
@@ -64,7 +63,7 @@ export class EditPanel {
   private async load(): Promise<void> {
     const { TextEditor } = await import('./text_editor.js')
     this.editor = new TextEditor(this.place, this.text, {
-      label: say('Scenario text', '场景文本'),
+      label: say('Scenario text'),
       complete: before => this.app.remote.call<Completions>({ do: 'complete', before }),
       onChange: () => {
         clearTimeout(this.pause)
@@ -85,9 +84,9 @@ export class EditPanel {
     this.editor?.showErrors(errors)
     fill(this.errors,
       ...errors.map(error => button(
-        (error.line > 0 ? say(`Line ${error.line}: `, `第 ${error.line} 行：`) : '') + error.message,
+        (error.line > 0 ? say('Line {}: ', error.line) : '') + error.message,
         () => this.editor?.goTo(error), 'sentence harm')),
       errors.length > 0 && h('p', 'quiet',
-        say('The stage shows the last text that was valid.', '舞台显示的是最后一次有效的文本。')))
+        say('The stage shows the last text that was valid.')))
   }
 }

@@ -39,6 +39,5 @@ export async function checkSize(file: File, mayBeTrace: boolean): Promise<void> 
   const isTrace = mayBeTrace && await file.slice(0, 8).text() === 'brktrace'
   const most = isTrace ? traceBytesMax : textBytesMax
   if (file.size <= most) return
-  throw new Error(say(`${file.name} is too large. The limit is ${most >> 20} MiB.`,
-    `${file.name} 太大，上限是 ${most >> 20} MiB。`))
+  throw new Error(say('{} is too large. The limit is {} MiB.', file.name, most >> 20))
 }

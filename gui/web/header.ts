@@ -1,7 +1,7 @@
 // The bar at the top of every page.
 
 import { button, fill, h, iconButton } from './dom.js'
-import { changeLook, look, say } from './preferences.js'
+import { changeLook, look, nameOfLanguage, nextLanguage, say } from './preferences.js'
 
 export type Tab = 'sandbox' | 'course' | 'library' | 'audit'
 
@@ -19,27 +19,27 @@ export function showHeader(
   header: HTMLElement, current: Tab, commands: HeaderCommands, bar?: HTMLElement,
 ): void {
   const tabs: [Tab, string][] = [
-    ['sandbox', say('Sandbox', '沙盒')], ['course', say('Course', '课程')],
-    ['library', say('Library', '场景库')], ['audit', say('Audit', '审计')]]
+    ['sandbox', say('Sandbox')], ['course', say('Course')],
+    ['library', say('Library')], ['audit', say('Audit')]]
   const switchTo = (key: 'language' | 'theme', value: string) => () => {
     changeLook(key, value)
     commands.lookChanged()
   }
   const isDark = look.theme === 'dark'
   const tools = h('div', 'tools',
-    button(say('Open…', '打开…'), commands.open, 'flat'),
+    button(say('Open…'), commands.open, 'flat'),
     ...commands.ofPage,
-    commands.savePicture && button(say('Save picture', '保存图片'), commands.savePicture, 'flat'),
-    commands.forSlides && button(say('For slides…', '用于幻灯片…'), commands.forSlides, 'flat'),
-    button(isDark ? say('Light', '浅色') : say('Dark', '深色'),
+    commands.savePicture && button(say('Save picture'), commands.savePicture, 'flat'),
+    commands.forSlides && button(say('For slides…'), commands.forSlides, 'flat'),
+    button(isDark ? say('Light') : say('Dark'),
       switchTo('theme', isDark ? 'light' : 'dark'), 'flat'),
-    button(say('中文', 'English'), switchTo('language', say('zh', 'en')), 'flat'),
-    commands.share && button(say('Share link', '分享链接'), commands.share))
+    button(nameOfLanguage(nextLanguage()), switchTo('language', nextLanguage()), 'flat'),
+    commands.share && button(say('Share link'), commands.share))
   const setOpen = (isOpen: boolean) => {
     tools.classList.toggle('open', isOpen)
     more.ariaExpanded = String(isOpen)
   }
-  const more = iconButton('more', say('Menu', '菜单'),
+  const more = iconButton('more', say('Menu'),
     () => setOpen(!tools.classList.contains('open')), 'flat narrow-only')
   tools.onclick = () => setOpen(false)
   fill(header,

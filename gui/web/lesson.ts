@@ -18,8 +18,8 @@ export class LessonPage implements Page {
   readonly stage: Stage
   readonly heading = h('div', 'bar')
   readonly commands = [
-    button(say('Save…', '保存…'), () => showSaving(this.app, true), 'flat'),
-    button(say('Share this run', '分享本次运行'), () => void this.app.remote.call<Place>({ do: 'moment' })
+    button(say('Save…'), () => showSaving(this.app, true), 'flat'),
+    button(say('Share this run'), () => void this.app.remote.call<Place>({ do: 'moment' })
       .then(place => this.app.share(place)).catch(this.app.report), 'flat'),
   ]
   private readonly text = h('div', { className: 'text', ariaLive: 'polite' })
@@ -64,13 +64,11 @@ export class LessonPage implements Page {
     })
     if (!answers || store(answersKey, answers) || !this.canStore) return
     this.canStore = false
-    notify(say(
-      'This browser does not store your answers. Save them on the course page before you leave.',
-      '此浏览器不保存你的答案。离开前请在课程页面保存。'))
+    notify(say('This browser does not store your answers. Save them on the course page before you leave.'))
   }
 
   private askForId(place: Place): void {
-    const label = say('Your student ID, which selects your variant of each lab', '你的学号（用来选定每个实验的变体）')
+    const label = say('Your student ID, which selects your variant of each lab')
     askForText(label, '', student => void describeStudent(this.app, { student })
       .then(() => this.app.go(place)).catch(this.app.report))
   }
@@ -80,7 +78,7 @@ export class LessonPage implements Page {
     if (isNewStep) {
       this.ticked.clear()
       this.number = h('input', { type: 'number', step: '1', required: true,
-        ariaLabel: say('Your answer', '你的答案') })
+        ariaLabel: say('Your answer') })
     }
     this.lesson = lesson
     // They would show the hidden fault of a lab.
@@ -119,10 +117,10 @@ export class LessonPage implements Page {
     fill(this.heading,
       h('h1', '', title),
       h('span', 'quiet', student !== undefined
-        ? student || say('No student ID', '未填学号')
+        ? student || say('No student ID')
         : phase === 'finished'
-        ? say('Finished', '已完成')
-        : say(`Step ${step + 1} of ${steps}`, `第 ${step + 1} / ${steps} 步`)),
+        ? say('Finished')
+        : say('Step {} of {}', step + 1, steps)),
       h('span', 'dots',
         ...Array.from({ length: steps }, (_, i) => h('i', i <= step ? 'done' : ''))),
       student === undefined && editButton(this.app))
@@ -136,16 +134,15 @@ export class LessonPage implements Page {
       paragraph('question', lesson.question),
       ...lines(this.app, lesson.outcome),
       ...lesson.phase === 'told' ? [] : lesson.hints.map(hint => paragraph('hint', hint)),
-      lesson.phase === 'going' && h('p', 'quiet', say('Watch what happens.', '看看会发生什么。')),
+      lesson.phase === 'going' && h('p', 'quiet', say('Watch what happens.')),
       lesson.isStopMissing && h('p', 'mistake',
-        say('After your change, the event this step waits for no longer happens.',
-          '按你的改动，这一课要等的事件不会发生。')))
+        say('After your change, the event this step waits for no longer happens.')))
   }
 
   private answering({ phase, kind, answers, question }: Lesson): (HTMLElement | false)[] {
     const isAsking = phase === 'asking'
     if (kind === 'point' && question.length > 0) {
-      return [isAsking && h('p', 'quiet', say('Select it in the picture.', '请在图中选择。'))]
+      return [isAsking && h('p', 'quiet', say('Select it in the picture.'))]
     }
     if (kind === 'number' && question.length > 0) {
       const onsubmit = (event: Event) => {
@@ -172,31 +169,31 @@ export class LessonPage implements Page {
   private submit(): void {
     if (this.number.form) this.number.form.requestSubmit()
     else if (this.ticked.size > 0) this.send('answer', { chosen: [...this.ticked] })()
-    else notify(say('Select every answer that applies.', '请选出所有正确的答案。'))
+    else notify(say('Select every answer that applies.'))
   }
 
   private buttonsOf(lesson: Lesson): (HTMLElement | false)[] {
     const { phase, kind, hintsLeft, next } = lesson
     const primary = (text: string, onclick: () => void) => button(text, onclick, 'primary')
-    const back = lesson.canGoBack && button(say('Back', '返回'), this.send('back'))
+    const back = lesson.canGoBack && button(say('Back'), this.send('back'))
     const hint = hintsLeft > 0 &&
-      button(say(`Hint (${hintsLeft})`, `提示（${hintsLeft}）`), this.send('hint'))
-    if (lesson.isOnOwnRun) return [primary(say('Back to lesson', '回到课程'), this.send('next'))]
-    if (lesson.isBeingJudged) return [primary(say('Show result', '看结果'), this.send('next'))]
+      button(say('Hint ({})', hintsLeft), this.send('hint'))
+    if (lesson.isOnOwnRun) return [primary(say('Back to lesson'), this.send('next'))]
+    if (lesson.isBeingJudged) return [primary(say('Show result'), this.send('next'))]
     switch (phase) {
-      case 'going': return [back, primary(say('Jump ahead', '跳到下一处'), this.send('next'))]
-      case 'told': return [back, primary(say('Next', '继续'), this.send('next'))]
+      case 'going': return [back, primary(say('Jump ahead'), this.send('next'))]
+      case 'told': return [back, primary(say('Next'), this.send('next'))]
       case 'asking': return [back, hint, (kind === 'number' || kind === 'several') &&
-        primary(say('Submit', '提交'), () => this.submit())]
+        primary(say('Submit'), () => this.submit())]
       case 'trying': return [
         back, hint,
-        lesson.attempts > 0 && button(say('Start over', '从头再试'), this.send('restart')),
-        button(say('Skip', '跳过'), this.send('skip')),
-        !lesson.isLab && button(say('It cannot be done', '这做不到'), this.send('impossible'))]
+        lesson.attempts > 0 && button(say('Start over'), this.send('restart')),
+        button(say('Skip'), this.send('skip')),
+        !lesson.isLab && button(say('It cannot be done'), this.send('impossible'))]
       case 'finished': return [
-        back, !lesson.isLab && button(say('Practice with new numbers', '换一组数据再练'), this.send('practice')),
-        next ? primary(say('Next lesson', '下一课'), () => void this.app.go({ lesson: next.id }))
-          : primary(say('Course', '课程目录'), () => { location.hash = 'course' })]
+        back, !lesson.isLab && button(say('Practice with new numbers'), this.send('practice')),
+        next ? primary(say('Next lesson'), () => void this.app.go({ lesson: next.id }))
+          : primary(say('Course'), () => { location.hash = 'course' })]
     }
   }
 }

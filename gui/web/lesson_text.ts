@@ -31,8 +31,8 @@ export function figures(rows: Lesson['figures']): HTMLElement | false {
   if (rows.length === 0) return false
   const hasFactor = rows.some(row => row.factor)
   const heads = hasFactor
-    ? ['', say('before', '原来'), say('now', '现在'), '']
-    : [say('final result', '最终'), say('left', '左'), say('right', '右')]
+    ? ['', say('before'), say('now'), '']
+    : [say('final result'), say('left'), say('right')]
   return h('table', '',
     h('tr', '', ...heads.map(text => h('th', '', text))),
     ...rows.map(({ name, first, second, factor }) => h('tr', '',

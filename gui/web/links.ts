@@ -13,7 +13,7 @@ export const textBytesMax = 1 << 20
 
 class TooLarge extends Error {
   constructor() {
-    super(say('This link is too large: it may hold at most 1 MiB.', '链接太大：内容最多 1 MiB。'))
+    super(say('This link is too large: it may hold at most 1 MiB.'))
   }
 }
 
@@ -65,8 +65,7 @@ export async function placeOf(fragment: string): Promise<Place> {
     }
   } catch (error) {
     if (error instanceof TooLarge) throw error
-    throw new Error(say('This link is damaged. Check that all of it was copied.',
-      '链接已损坏，请检查是否复制完整。'), { cause: error })
+    throw new Error(say('This link is damaged. Check that all of it was copied.'), { cause: error })
   }
   return place.lesson || place.scenario || place.text || place.sandbox ? place : { sandbox: '' }
 }

@@ -8,7 +8,7 @@ import { Shell } from './shell.js'
 document.documentElement.dataset.theme = look.theme
 const status = (...text: string[]) =>
   document.querySelector('main')?.replaceChildren(...text.map(line => h('p', '', line)))
-status(say('Loading Brokerscope…', '正在加载 Brokerscope…'))
+status(say('Loading Brokerscope…'))
 
 try {
   // A canvas does not wait for its fonts.
@@ -19,6 +19,5 @@ try {
   // Browsers allow service workers only over HTTPS and on localhost.
   navigator.serviceWorker?.register('offline.js').catch(() => {})
 } catch (error) {
-  status(say('Brokerscope could not start. Check your connection, or use a newer browser.',
-    'Brokerscope 无法启动。请检查网络连接，或换用较新的浏览器。'), String(error))
+  status(say('Brokerscope could not start. Check your connection, or use a newer browser.'), String(error))
 }

@@ -28,16 +28,16 @@ export class ProblemsPanel {
       applied && h('p', 'applied', applied),
       ...titles.flatMap((title, index) =>
         [heading(title, index), details && index === chosen && this.details(details, index)]),
-      titles.length > 0 && heading(say('About this run', '关于这次运行')),
+      titles.length > 0 && heading(say('About this run')),
       titles.length === 0 && run.verdict === 'as-expected'
-        && h('p', 'applied', say('No problems in this run', '这次运行没有问题')),
+        && h('p', 'applied', say('No problems in this run')),
       chosen === undefined && h('div', '',
         !applied && h('p', '', run.summary),
         ...account.map(line => h('p', 'quiet', line)),
         h('div', 'buttons',
-          button(say('Play from the start', '从头播放'), () => void this.playFromStart()),
-          run.canRerun && button(say('Search for other failures', '搜索其他失败'), this.search),
-          run.canRerun && button(say('Keep the cluster running', '让集群继续运行'),
+          button(say('Play from the start'), () => void this.playFromStart()),
+          run.canRerun && button(say('Search for other failures'), this.search),
+          run.canRerun && button(say('Keep the cluster running'),
             () => void this.app.command({ do: 'prolong' })))))
     if (details && !details.diagnosis) void this.app.command({ do: 'diagnose' })
   }
@@ -58,24 +58,24 @@ export class ProblemsPanel {
         h('small', '', time), h('span', '', text)))
     return h('div', '',
       headline && h('p', '', headline),
-      diagnosis?.cause && h('p', 'cause', say('Cause: ', '原因：'), diagnosis.cause),
+      diagnosis?.cause && h('p', 'cause', say('Cause: '), diagnosis.cause),
       ...this.steps,
       diagnosis?.advice && this.fix(diagnosis.advice, diagnosis.tested),
       h('div', 'buttons', ...records.map(record =>
         button(record, () => void this.app.command({ do: 'problem', index, record })))),
       names && h('p', 'quiet', names),
       check !== 'crash-test' &&
-        button(say('All reruns and Kafka’s logs', '全部重跑和 Kafka 日志'), () => this.explain(check)))
+        button(say('All reruns and Kafka’s logs'), () => this.explain(check)))
   }
 
   private fix(advice: string, tested: string): HTMLElement {
     const run = (compares: boolean) => () => void this.app.command({ do: 'fix', compares })
     return h('div', 'fix',
-      h('b', '', say('Fix', '修复')),
+      h('b', '', say('Fix')),
       h('p', '', advice),
       tested && h('p', 'quiet', tested),
       tested && h('div', 'buttons',
-        button(say('Apply and replay', '应用并重放'), run(false), 'primary'),
-        button(say('Side by side', '并排对比'), run(true))))
+        button(say('Apply and replay'), run(false), 'primary'),
+        button(say('Side by side'), run(true))))
   }
 }

@@ -19,7 +19,7 @@ export class RunPage implements Page {
   private readonly problems: ProblemsPanel
   private readonly editor: EditPanel
   private readonly search: SearchPanel
-  private readonly edit = button(say('Edit', '编辑'), () => this.toggleEditor())
+  private readonly edit = button(say('Edit'), () => this.toggleEditor())
   private readonly about = h('div')
   private readonly explanation = h('div', 'explanation')
   /** Of the run that `explanation` is about. */
@@ -55,23 +55,23 @@ export class RunPage implements Page {
 
   private show(run: Run): void {
     document.title = `${run.title} · Brokerscope`
-    const variants = [{ id: '', title: say('Original run', '原来的情形') }, ...run.variants]
+    const variants = [{ id: '', title: say('Original run') }, ...run.variants]
     fill(this.bar,
       h('h1', '', run.title),
       run.variants.length > 0 && choice(
-        say('Variant', '变体'), variants.map(({ title }) => title),
+        say('Variant'), variants.map(({ title }) => title),
         variants.findIndex(({ id }) => id === run.variant),
         chosen => void this.app.go({ ...this.place, variant: variants[chosen].id, at: 0 })),
-      run.isComparing && button(say('End the comparison', '结束对比'),
+      run.isComparing && button(say('End the comparison'),
         () => void this.app.command({ do: 'press', entity: 'button:cancel' })),
-      run.isSandbox && h('a', { className: 'button', href: '#sandbox' }, say('Back to live', '回到实时')),
-      run.canRerun && button(say('Search for faults', '搜索故障'), () => this.search.open()),
+      run.isSandbox && h('a', { className: 'button', href: '#sandbox' }, say('Back to live')),
+      run.canRerun && button(say('Search for faults'), () => this.search.open()),
       run.text !== null && this.edit,
-      button(say('Save…', '保存…'), () => showSaving(this.app, false)))
+      button(say('Save…'), () => showSaving(this.app, false)))
     this.problems.show(run.problems, run)
     fill(this.about,
       run.notice && h('p', 'error', run.notice),
-      h('details', '', h('summary', '', say('Verdict: ', '结论：'), h('b', '', run.verdict)),
+      h('details', '', h('summary', '', say('Verdict: '), h('b', '', run.verdict)),
         h('pre', '', run.report)))
     if (this.hash !== run.hash) fill(this.explanation)
     if (this.hash && (this.hash !== run.hash || this.text !== run.text)) {
@@ -90,10 +90,10 @@ export class RunPage implements Page {
         h('p', 'summary', found.summary),
         ...found.sections.filter(({ sentences }) => sentences.length > 0).flatMap(section =>
           [h('h2', '', section.title), ...section.sentences.map(one => this.sentence(one))]),
-        found.others.length > 0 && h('h2', '', say('Other findings', '其他发现')),
+        found.others.length > 0 && h('h2', '', say('Other findings')),
         ...found.others.map(({ check, text }) =>
           button(text, () => void this.explain({ check }), 'sentence')),
-        h('details', '', h('summary', '', say('As text, with Kafka’s logs', '文本形式，含 Kafka 日志')),
+        h('details', '', h('summary', '', say('As text, with Kafka’s logs')),
           h('pre', '', found.text)))
       this.explanation.scrollIntoView({ block: 'start' })
     } catch (error) {

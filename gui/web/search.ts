@@ -24,7 +24,7 @@ export class SearchPanel {
   private searched = ''
 
   constructor(private readonly app: App) {
-    const close = iconButton('close', say('Close the search', '关闭搜索'), () => {
+    const close = iconButton('close', say('Close the search'), () => {
       this.stop()
       this.element.hidden = true
     }, 'flat')
@@ -37,9 +37,9 @@ export class SearchPanel {
     this.shown = hash
     this.guarantee ||= guarantee
     fill(this.options,
-      choice(say('Guarantee', '保证'), guarantees, guarantees.indexOf(this.guarantee),
+      choice(say('Guarantee'), guarantees, guarantees.indexOf(this.guarantee),
         place => { this.guarantee = guarantees[place] }),
-      choice(say('Faults', '故障'), [say('Usual faults', '常见故障'), say('All faults (slower)', '所有故障（较慢）')],
+      choice(say('Faults'), [say('Usual faults'), say('All faults (slower)')],
         Number(this.hasAllModels), place => { this.hasAllModels = place === 1 }))
     this.refresh()
   }
@@ -97,12 +97,12 @@ export class SearchPanel {
   private refresh(): void {
     const { result, isRunning } = this
     // A pass must not seem to be about a run that has changed since.
-    const prefix = this.searched === this.shown ? '' : say('Before the last change: ', '上次改动之前：')
-    setText(this.headline, result ? prefix + result.headline : say('Search for faults', '搜索故障'))
-    setText(this.action, isRunning ? say('Stop', '停止') : say('Search again', '重新搜索'))
+    const prefix = this.searched === this.shown ? '' : say('Before the last change: ')
+    setText(this.headline, result ? prefix + result.headline : say('Search for faults'))
+    setText(this.action, isRunning ? say('Stop') : say('Search again'))
     this.progress.hidden = !isRunning
     this.progress.value = result?.part ?? 0
-    const hint = say('Click a failing cell to open its minimized run.', '点击失败的单元格可打开最小化后的运行。')
+    const hint = say('Click a failing cell to open its minimized run.')
     setText(this.details, [...result?.hasFailed ? [hint] : [], ...result?.sentences ?? []].join(' '))
   }
 }

@@ -10,16 +10,16 @@ import { Interrupted } from './remote.js'
 export class SettingsPanel {
   readonly element: HTMLElement
   private readonly filter = searchBox(
-    say('Find any setting by its name or meaning', '按名称或含义查找任意配置'), () => void this.refresh())
+    say('Find any setting by its name or meaning'), () => void this.refresh())
   private readonly form = h('div', 'form')
   private readonly refusal = h('p', { className: 'error harm', role: 'alert' })
 
   constructor(private readonly app: App, private readonly onChanged: () => void) {
-    const name = h('input', { placeholder: say('Name', '名称'), ariaLabel: say('Name', '名称') })
+    const name = h('input', { placeholder: say('Name'), ariaLabel: say('Name') })
     const add = (part: number) => async () => {
       if (await this.change({ do: 'add', part, name: name.value.trim() })) name.value = ''
     }
-    const adders = [say('+ Topic', '+ 主题'), say('+ Producer', '+ 生产者'), say('+ Consumer', '+ 消费者')]
+    const adders = [say('+ Topic'), say('+ Producer'), say('+ Consumer')]
     this.element = h('div', 'settings', this.filter, this.form, this.refusal,
       h('div', 'row', name, ...adders.map((text, part) => button(text, () => void add(part)()))))
   }
@@ -31,12 +31,11 @@ export class SettingsPanel {
     fill(this.form,
       ...form.sections.flatMap(({ title, removal, fields }) => [
         h('div', 'row', h('h2', '', title), removal && Object.assign(
-          button(say('Remove', '移除'), () => void this.change({ do: 'set', setting: removal }), 'flat'),
-          { ariaLabel: say(`Remove: ${title}`, `移除：${title}`) })),
+          button(say('Remove'), () => void this.change({ do: 'set', setting: removal }), 'flat'),
+          { ariaLabel: say('Remove: {}', title) })),
         ...fields.map(field => this.field(title, field))]),
-      form.omitted > 0 && h('p', 'quiet', say(`${form.omitted} more. Type a name above to find them.`,
-        `还有 ${form.omitted} 项。在上方输入名称即可查找。`)),
-      form.sections.length === 0 && h('p', 'quiet', say('No modeled setting matches.', '没有匹配的已建模配置。')))
+      form.omitted > 0 && h('p', 'quiet', say('{} more. Type a name above to find them.', form.omitted)),
+      form.sections.length === 0 && h('p', 'quiet', say('No modeled setting matches.')))
   }
 
   private field(section: string, { name, path, value, fallback, meaning, choices }: SettingField) {

@@ -94,16 +94,15 @@ export class Shell implements App {
 
   async share(place: Place): Promise<void> {
     if (place.file) {
-      throw new Error(say('A run with real clients does not fit in a link. Share its trace file.',
-        '有真实客户端参与的运行无法放进链接，请分享它的轨迹文件。'))
+      throw new Error(say('A run with real clients does not fit in a link. Share its trace file.'))
     }
     const link = new URL(await fragmentOf(place), location.href).href
-    const input = h('input', { value: link, readOnly: true, ariaLabel: say('Link', '链接') })
-    const status = h('p', 'quiet', say('Copy this link.', '请复制此链接。'))
-    showDialog(say('Link to this moment', '指向此刻的链接'), h('div', 'row', input), status)
+    const input = h('input', { value: link, readOnly: true, ariaLabel: say('Link') })
+    const status = h('p', 'quiet', say('Copy this link.'))
+    showDialog(say('Link to this moment'), h('div', 'row', input), status)
     input.select()
     await navigator.clipboard?.writeText(link).then(
-      () => { status.textContent = say('Copied to the clipboard.', '已复制到剪贴板。') }, () => {})
+      () => { status.textContent = say('Copied to the clipboard.') }, () => {})
   }
 
   private prepareEngine(): void {
@@ -230,7 +229,7 @@ export class Shell implements App {
   /** The file of `brokerscope gui FILE`. With POST, the service worker keeps no copy of it. */
   private async openServedFile(address: string): Promise<void> {
     const response = await fetch(address, { method: 'POST' })
-    if (!response.ok) throw new Error(say('This file is no longer served.', '该文件已不再提供。'))
+    if (!response.ok) throw new Error(say('This file is no longer served.'))
     await this.openFiles([new File([await response.blob()], address.split('/')[1])])
     if (!this.page) await this.open({ sandbox: '' })
   }
@@ -248,7 +247,7 @@ export class Shell implements App {
     if (isJson && await addSavedAnswers(this, await file.text())) {
       if (this.fragment !== '#course') history.pushState(null, '', '#course')
       await this.follow('#course')
-      return notify(say('The saved answers were added to yours.', '已把保存的答案并入你的答案。'))
+      return notify(say('The saved answers were added to yours.'))
     }
     const path = `/files/${file.name.slice(-80)}`
     const bytes = new Uint8Array(await file.arrayBuffer())
@@ -267,8 +266,7 @@ export class Shell implements App {
     this.prepareEngine()
     history.replaceState(null, '', this.fragment)
     if (crash !== undefined) {
-      showError(say('The simulation stopped: it ran out of memory, or hit a bug in Brokerscope.',
-        '模拟已停止：内存不足，或遇到了 Brokerscope 的缺陷。') + `\n${crash}`)
+      showError(say('The simulation stopped: it ran out of memory, or hit a bug in Brokerscope.') + `\n${crash}`)
     }
     if (!place) return
     this.isRecovering = true

@@ -43,7 +43,7 @@ function changesOf(now: Uint32Array, before: Uint32Array) {
 /** Closing its dialog cancels it. */
 async function saveAnimation(app: App): Promise<void> {
   const progress = h('progress', { max: framesMax, value: 0 })
-  const dialog = showDialog(say('Recording the animation…', '正在录制动画…'), progress)
+  const dialog = showDialog(say('Recording the animation…'), progress)
   const [gif, canvas] = [GIFEncoder(), h('canvas')]
   const context = canvas.getContext('2d', { willReadFrequently: true })
   await app.remote.call({ do: 'start-film' })
@@ -71,17 +71,15 @@ export async function showSlideOptions(app: App): Promise<void> {
   const query = `?embed&lang=${look.language}&theme=${look.theme}`
   const src = new URL(query + await fragmentOf(place), location.href).href
   const { outerHTML } = h('iframe', { src, width: '960', height: '540', title: 'Brokerscope', frameBorder: '0' })
-  const code = h('textarea', { value: outerHTML, readOnly: true, rows: 4, ariaLabel: say('Embed code', '嵌入代码') })
+  const code = h('textarea', { value: outerHTML, readOnly: true, rows: 4, ariaLabel: say('Embed code') })
   // What real clients did fits in no link.
   const live = place.file ? [] : [
-    h('p', 'quiet', say('Paste this into an HTML deck. It has only the stage and the transport bar.',
-      '把它粘贴到 HTML 幻灯片里。它只有舞台和播放条。')), code]
-  showDialog(say('For slides', '用于幻灯片'), ...live,
-    entry(say('Picture', '图片'), say('This moment, as SVG.', '此刻的画面，SVG 格式。'),
+    h('p', 'quiet', say('Paste this into an HTML deck. It has only the stage and the transport bar.')), code]
+  showDialog(say('For slides'), ...live,
+    entry(say('Picture'), say('This moment, as SVG.'),
       () => void app.command({ do: 'svg' })),
-    entry(say('Animation', '动画'), place.lesson ? say('This step, as GIF.', '这一步，GIF 格式。')
-      : say('The next 20 seconds, as GIF. To record what has happened, rewind first.',
-        '接下来的 20 秒，GIF 格式。要录下已经发生的事，请先回退。'),
+    entry(say('Animation'), place.lesson ? say('This step, as GIF.')
+      : say('The next 20 seconds, as GIF. To record what has happened, rewind first.'),
     () => void saveAnimation(app).catch(app.report)))
   code.select()
 }

@@ -11,7 +11,7 @@ namespace brokerscope::gui {
 using namespace Qt::StringLiterals;
 
 QHBoxLayout* fileRow(QLineEdit& file, const Workspace& workspace, QDialog& dialog) {
-    auto* elsewhere = new QPushButton(workspace.say({"Browse…", "浏览…"}), &dialog);
+    auto* elsewhere = new QPushButton(workspace.say("Browse…"), &dialog);
     elsewhere->setObjectName(u"browse"_s);
     elsewhere->setAutoDefault(false);
     QObject::connect(elsewhere, &QPushButton::clicked, &dialog, [&file, &dialog] {

@@ -107,7 +107,7 @@ lesson:
       answers:
         - text: {en: "It writes order 3 again", zh: 再写一次订单 3}
           right: {dup-log: 1}
-          why: {en: "The broker remembers the numbers that it has written.", zh: Broker 记得自己写过哪些序号。}
+          why: {en: "The broker remembers the numbers that it has written.", zh: Broker 记得自己写过哪些序列号。}
         - text: {en: "It responds with an error", zh: 返回一个错误}
           right: {failed: ">= 1"}
           why: {en: "The order is in the log, so the send has succeeded.", zh: 订单已经在日志里，发送是成功的。}

@@ -66,7 +66,7 @@ lesson:
         - text: {en: "Order 6, the next one to arrive", zh: 订单 6：下一笔新来的}
           right: {lost-effect: {charge: ">= 1"}}
       hints:
-        - {en: "Look at the consumer group. What is its committed offset?", zh: 看消费组：已提交的偏移量是多少？}
+        - {en: "Look at the consumer group. What is its committed offset?", zh: 看消费者组：已提交的偏移量是多少？}
       until: {position.reset: {partition: orders/0}, nth: 2}
       pace: express
       reveal:

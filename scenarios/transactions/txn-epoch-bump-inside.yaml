@@ -7,7 +7,7 @@ summary:
     Can a successful commit lose records? A broker rejects the third record while the fourth is in flight, so the fourth
     gets a sequence error. Before version 1.8.2, librdkafka recovered by getting a new epoch, which aborted the first
     two records, and then committed the rest. Now the application has to abort the whole transaction.
-  zh: 提交成功了，还会丢消息吗？Broker 拒绝了第三条消息，已经发出的第四条因此收到序号错误。1.8.2 之前的 librdkafka 会换一个新 epoch 继续，前两条消息因此被中止，其余的却提交了。现在应用必须中止整个事务。
+  zh: 提交成功了，还会丢消息吗？Broker 拒绝了第三条消息，已经发出的第四条因此收到序列号错误。1.8.2 之前的 librdkafka 会换一个新 epoch 继续，前两条消息因此被中止，其余的却提交了。现在应用必须中止整个事务。
 group: transactions
 teaches: [transaction, producer-fencing]
 source: "librdkafka #3575"

@@ -109,10 +109,10 @@ public:
         if (known == includes_.sources_.end()) includes_.sources_.push_back(path);
         if (!includes_.snapshot_.empty()) drop_unmodeled_settings();
         for (const std::string& key : file_.ignored) note_ignored(key);
-        for (const files::Sentence& assumption : file_.assumptions)
-            includes_.remarks.push_back({name_.place, "note: " + assumption.en});
+        for (const files::Text& assumption : file_.assumptions)
+            includes_.remarks.push_back({name_.place, "note: " + assumption.in("en")});
         for (const files::Unknown& unknown : file_.unknowns)
-            includes_.remarks.push_back({name_.place, "note: " + unknown.why.en});
+            includes_.remarks.push_back({name_.place, "note: " + unknown.why.in("en")});
         switch (includer) {
             case Includer::cluster: return cluster();
             case Includer::broker: return broker();

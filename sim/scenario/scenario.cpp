@@ -21,15 +21,6 @@ std::vector<std::string> Broker::log_dirs() const {
     return std::move(parsed.log_dirs);
 }
 
-const std::string& Text::in(std::string_view language) const {
-    static const std::string nothing;
-    for (const std::string_view wanted : {language, std::string_view{}, std::string_view{"en"}}) {
-        const auto found = by_language.find(wanted);
-        if (found != by_language.end()) return found->second;
-    }
-    return by_language.empty() ? nothing : by_language.begin()->second;
-}
-
 bool Comparison::holds(std::int64_t found, std::int64_t sent) const {
     // A share is compared without dividing: found / sent <= value / 100.
     const core::Int128 left =

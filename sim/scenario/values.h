@@ -4,6 +4,7 @@
 
 #include "core/base/time.h"
 #include "core/base/types.h"
+#include "sim/language/text.h"
 
 #include <cstdint>
 #include <map>
@@ -20,16 +21,6 @@ struct Place {
     std::int32_t column = 0;
     std::int32_t source = 0;
     friend auto operator<=>(const Place&, const Place&) = default;
-};
-
-/// Text for people, by language; the key of a text without languages is empty.
-struct Text {
-    std::map<std::string, std::string, std::less<>> by_language;
-
-    /// In `language` if it is there, else as it was written without one, else in English, else in
-    /// any language.
-    const std::string& in(std::string_view language) const;
-    friend bool operator==(const Text&, const Text&) = default;
 };
 
 /// A span of virtual time, constant or drawn.

@@ -2,6 +2,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/printable.h"
+#include "sim/language/speech.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/library.h"
@@ -43,10 +44,8 @@ std::string Confirmations::version_for(const std::string& fingerprint) const {
 }
 
 std::string confirmed_on(std::string_view version, std::string_view language) {
-    return language == "zh"
-               ? fmt::format("发送、存储和消费的消息已在 Apache Kafka {} 上验证", version)
-               : fmt::format("sent, stored and consumed records confirmed on Apache Kafka {}",
-                             version);
+    return Speech(language)(msg("sent, stored and consumed records confirmed on Apache Kafka {}"),
+                            version);
 }
 
 }  // namespace brokerscope::sim

@@ -1,5 +1,5 @@
 # One line a folder of tests, as in sim/.
-foreach(room platform scenario/config_files scenario events
+foreach(room platform language scenario/config_files scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app
         judge/trace judge/view judge/check
         tell/scene tell/stage tell/export

@@ -1,4 +1,4 @@
-brokerscope_test(tidy SOURCES tidy_test.cpp source_tree.cpp DEPENDS core/trace LABEL tidy)
+brokerscope_test(tidy SOURCES tidy_test.cpp chinese_test.cpp source_tree.cpp DEPENDS core/trace LABEL tidy)
 
 add_test(NAME lint.gate COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 set_tests_properties(lint.gate PROPERTIES LABELS tools TIMEOUT 600)

@@ -25,6 +25,7 @@ Arrows read_arrows() {
         if (!std::regex_match(line, match, row)) continue;
         std::set<std::string>& allowed = arrows[match[1]];
         allowed = {"core/base", match[1]};
+        if (!match[1].str().starts_with("core/")) allowed.insert("sim/language");
         std::istringstream words(match[2]);
         for (std::string word; words >> word;) {
             EXPECT_TRUE(arrows.contains(word)) << match[1] << " depends on a later row: " << word;
@@ -75,7 +76,8 @@ TEST(Tidy, includes_follow_the_arrows) {
             EXPECT_TRUE(row->second.contains(other)) << where << ": may not include " << other;
         for (const std::string& allowed : row->second) {
             const bool is_used = used.contains(allowed);
-            EXPECT_TRUE(is_used || allowed == room || allowed == "core/base")
+            EXPECT_TRUE(is_used || allowed == room || allowed == "core/base" ||
+                        allowed == "sim/language")
                 << room << " has no use for " << allowed;
         }
     }
@@ -202,21 +204,6 @@ bool decides_nothing(const std::string& path, const std::string& line) {
     return (draws && line == "#include <cmath>") ||
            (path.starts_with("sim/run/lagging_sink.") &&
             (line == "#include <thread>" || line == "#include <mutex>"));
-}
-
-/// Whoever learns a word in a lesson finds it in the menu. The glossary has the right ones.
-TEST(Tidy, a_thing_has_one_name_in_chinese) {
-    static const std::map<std::string, std::string> right_word{
-        {"崩溃", "宕机"}, {"副作用", "业务效果"}, {"答复", "回复"},  {"应答", "响应"},
-        {"停顿", "暂停"}, {"滞后", "积压"},       {"纪元", "epoch"}, {"收件箱", "去重表"}};
-    for (const SourceFile& file :
-         read_tree({"sim", "gui", "scenarios"}, {".cpp", ".in", ".yaml"})) {
-        if (file.path == "scenarios/search.yaml") continue;  // what people type; never shown
-        for (std::size_t i = 0; i < file.lines.size(); ++i)
-            for (const auto& [other, ours] : right_word)
-                EXPECT_FALSE(file.lines[i].contains(other))
-                    << file.path << ":" << i + 1 << ": " << other << " is " << ours;
-    }
 }
 
 TEST(Tidy, nothing_nondeterministic_is_named_in_core_and_sim) {

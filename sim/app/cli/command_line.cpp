@@ -4,6 +4,7 @@
 #include "sim/app/cli/command_help.h"
 #include "sim/app/cli/early_exit.h"
 #include "sim/app/cli/output_files.h"
+#include "sim/language/catalog.h"
 #include "sim/live/crash_test/trial_worker.h"
 #include "sim/platform/system.h"
 #include "sim/session/version.h"
@@ -98,8 +99,10 @@ int run_command_line(int argc, char** argv) {
     app.add_flag("--json", common.json, "Print one JSON document to stdout");
     app.add_flag("-q,--quiet", common.quiet, "Print only errors");
     app.add_flag("-v,--verbose", common.verbose, "Print more detail");
-    app.add_option("--lang", common.language, "Set the output language: en or zh")
-        ->check(CLI::IsMember({"en", "zh"}));
+    const std::vector<std::string> codes(languages().begin(), languages().end());
+    app.add_option("--lang", common.language,
+                   fmt::format("Set the output language: {}", fmt::join(codes, " or ")))
+        ->check(CLI::IsMember(codes));
     common.colour = platform::is_terminal(stdout) && std::getenv("NO_COLOR") == nullptr;
 
     int exit = exit_ok;

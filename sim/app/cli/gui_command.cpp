@@ -2,6 +2,7 @@
 // Without that program, the web app takes its place.
 
 #include "sim/app/cli/command.h"
+#include "sim/language/catalog.h"
 #include "sim/live/security/credentials.h"
 #include "sim/live/serve/page_server.h"
 #include "sim/platform/files.h"
@@ -55,7 +56,8 @@ int serve_web_app(const std::string& app, std::vector<std::string> arguments) {
     parser.add_option("FILE", name,
                       "A scenario, lesson, trace or snapshot, or a library scenario ID");
     parser.add_option("--lesson", lesson_id, "Open this lesson")->excludes("FILE");
-    parser.add_option("--lang", language, "The language")->check(CLI::IsMember({"en", "zh"}));
+    parser.add_option("--lang", language, "The language")
+        ->check(CLI::IsMember(std::vector<std::string>(languages().begin(), languages().end())));
     try {
         std::ranges::reverse(arguments);
         parser.parse(arguments);

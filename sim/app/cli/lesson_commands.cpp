@@ -6,6 +6,7 @@
 #include "sim/app/cli/lesson_options.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/judge/trace/whole_file.h"
+#include "sim/language/catalog.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 #include "sim/teach/lesson/lint/rules.h"
@@ -98,8 +99,7 @@ void list_course(const Common& common, const lesson::Library& library, const std
                     json.back()["new_terms"] = lesson::unexplained_terms(library, *one, track);
             }
         if (!common.json && !only_labs && !module.discuss.in("en").empty())
-            print_row(fmt::format("  {:<24} {:>2} min  {}",
-                                  common.language == "zh" ? "（讨论）" : "(discuss)",
+            print_row(fmt::format("  {:<24} {:>2} min  {}", msg("(discuss)").in(common.language),
                                   module.discuss_minutes, module.discuss.in(common.language)));
     }
 }
@@ -115,7 +115,7 @@ int list_lessons(const Common& common, const OwnCourse& own, bool only_labs) {
     };
     const std::vector<lesson::Lesson>& all = only_labs ? library->labs : library->lessons;
     if (!common.json && std::ranges::any_of(all, is_loose))
-        print(common.language == "zh" ? "不在课程里\n" : "Other lessons\n");
+        print(msg("Other lessons\n").in(common.language));
     for (const lesson::Lesson& one : all)
         if (is_loose(one)) list_one(common, one, json);
     if (common.json) print_document(json);

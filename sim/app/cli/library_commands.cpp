@@ -3,6 +3,7 @@
 #include "core/base/fixes.h"
 #include "core/base/printable.h"
 #include "sim/app/cli/command.h"
+#include "sim/language/catalog.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/schema.h"
@@ -123,7 +124,7 @@ Json json_of(const std::vector<ListedRun>& runs) {
 }
 
 void print_confirmed(const Common& common, const std::vector<ListedRun>& runs) {
-    const std::string base = common.language == "zh" ? "基础场景" : "base";
+    const std::string base(msg("base").in(common.language));
     std::map<std::string, std::vector<std::string>> by_version;
     for (const ListedRun& run : runs)
         if (!run.kafka.empty())

@@ -4,11 +4,11 @@
 #include "core/base/shell_word.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/experiment/fault_search/fault_sweep.h"
+#include "sim/language/speech.h"
 #include "sim/platform/crew.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/input/input_file.h"
-#include "sim/scenario/speech.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
 
@@ -147,22 +147,19 @@ private:
 
     /// What makes a search test less than its command line suggests.
     void warn_about(const scenario::Scenario& scenario, const std::string& words) const {
-        const auto warn = [&](std::string_view english, std::string_view chinese) {
-            report_problem(
-                fmt::format("{}: {}", words, common_.language == "zh" ? chinese : english));
+        const auto warn = [&](Translatable warning) {
+            report_problem(fmt::format("{}: {}", words, warning.in(common_.language)));
         };
         const bool lacks_racks = std::ranges::any_of(
             scenario.cluster.brokers, [](const auto& broker) { return broker.rack.empty(); });
         if (lacks_racks &&
             std::ranges::count(scenario.fault_models, scenario::FaultModel::one_rack) > 0)
-            warn("under one-rack, a broker without a \"rack\" fails alone",
-                 "在 one-rack 下，没有设置 rack 的 broker 单独发生故障");
+            warn(msg("under one-rack, a broker without a \"rack\" fails alone"));
         if (scenario.duration < duration_of(FaultLength::lag, scenario))
-            warn("\"duration\" may end the faults before a follower leaves the ISR; increase it",
-                 "duration 可能在 follower 离开 ISR 之前就结束故障，请调大");
+            warn(msg(
+                "\"duration\" may end the faults before a follower leaves the ISR; increase it"));
         if (!scenario.expect.compare.empty())
-            warn("\"expect.compare\" is not checked in a fault search",
-                 "故障搜索不检查 expect.compare");
+            warn(msg("\"expect.compare\" is not checked in a fault search"));
     }
 
     const Common& common_;
@@ -212,11 +209,10 @@ void print_estimates(const Common& common, const SweptScenarios& scenarios) {
         const double seconds =
             std::ceil(time.count() * static_cast<double>(faults) / static_cast<double>(samples));
         const Speech say(common.language);
-        report_problem(say.fill("{0} single faults at {1} steps will take about {2} of CPU time",
-                                "{1} 个步骤上的 {0} 个单一故障约需 {2} 的 CPU 时间", faults,
-                                scenario.search.protocol_steps,
-                                seconds < 120 ? fmt::format("{:.0f} s", seconds)
-                                              : fmt::format("{:.0f} min", seconds / 60)));
+        report_problem(say("{0} single faults at {1} steps will take about {2} of CPU time", faults,
+                           scenario.search.protocol_steps,
+                           seconds < 120 ? fmt::format("{:.0f} s", seconds)
+                                         : fmt::format("{:.0f} min", seconds / 60)));
     }
 }
 

@@ -12,7 +12,7 @@ namespace brokerscope::sim::web {
 
 const lesson::Library& Catalog::library() {
     if (library_) return *library_;
-    context_.working({"Loading the course…", "正在加载课程…"})();
+    context_.working(msg("Loading the course…"))();
     library_ = lesson::load_library(library_folder());
     if (!context_.host.course.empty()) lesson::add_own(*library_, context_.host.course);
     return *library_;
@@ -20,8 +20,7 @@ const lesson::Library& Catalog::library() {
 
 Result<const lesson::Lesson*> Catalog::find(const std::string& id) {
     if (const lesson::Lesson* found = library().find(id)) return found;
-    return std::unexpected(
-        context_.say({"This site has no lesson \"{}\".", "本站没有课程“{}”。"}, id.substr(0, 80)));
+    return std::unexpected(context_.say("This site has no lesson \"{}\".", id.substr(0, 80)));
 }
 
 Json Catalog::cards(const std::vector<std::string>& ids) {
@@ -29,8 +28,8 @@ Json Catalog::cards(const std::vector<std::string>& ids) {
     for (const std::string& id : ids)
         if (const lesson::Lesson* one = library().find(id))
             all.push_back({{"id", id},
-                           {"title", one->title.in(context_.language)},
-                           {"question", one->question.in(context_.language)},
+                           {"title", one->title.in(context_.say.language())},
+                           {"question", one->question.in(context_.say.language())},
                            {"minutes", one->minutes},
                            {"isLab", one->lab.has_value()},
                            {"isFinished", progress_.finished(id)}});
@@ -38,7 +37,7 @@ Json Catalog::cards(const std::vector<std::string>& ids) {
 }
 
 Json Catalog::course() {
-    const std::string& language = context_.language;
+    const std::string& language = context_.say.language();
     const lesson::Course& whole = library().course;
     Json tracks = Json::array(), modules = Json::array();
     for (const lesson::Track& track : whole.tracks)
@@ -74,15 +73,15 @@ Json Catalog::glossary() {
     Json terms = Json::array();
     for (const lesson::Term& term : library().glossary.terms)
         terms.push_back({{"id", term.id},
-                         {"name", term.name(context_.language)},
-                         {"text", term.text(context_.language)}});
+                         {"name", term.name(context_.say.language())},
+                         {"text", term.text(context_.say.language())}});
     return {{"terms", std::move(terms)}};
 }
 
 Json Catalog::scenarios() {
-    const std::string& language = context_.language;
+    const std::string& language = context_.say.language();
     if (scenarios_.empty()) {
-        const auto go_on = context_.working({"Loading the library…", "正在加载场景库…"});
+        const auto go_on = context_.working(msg("Loading the library…"));
         for (const LibraryEntry& entry : list_library(library_folder()))
             if (auto loaded = scenario::load_file(entry.path); go_on() && loaded)
                 scenarios_.push_back(std::move(*loaded));
@@ -108,7 +107,7 @@ Reply Catalog::answers(const Json& request) {
     if (request.contains("saved")) {
         const std::string text = request.at("saved");
         if (!lesson::is_answer_file(text)) return Json::object();
-        auto merged = lesson::with_saved_answers(progress_, text, context_.language);
+        auto merged = lesson::with_saved_answers(progress_, text, context_.say.language());
         if (!merged) return std::unexpected(merged.error());
         progress_ = std::move(*merged);
     }

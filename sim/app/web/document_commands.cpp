@@ -68,10 +68,10 @@ std::string DocumentCommands::portable_text() const {
 
 std::vector<DocumentError> DocumentCommands::rerun(const RunDocument& wanted,
                                                    const std::string& name) {
-    auto story = load(wanted, context_.language);
+    auto story = load(wanted, context_.say.language());
     if (!story) return story.error();
     const RecordingPtr made =
-        Recording::make(*std::move(story), {}, context_.working({"Simulating…", "正在模拟…"}));
+        Recording::make(*std::move(story), {}, context_.working(msg("Simulating…")));
     if (!made->complaint().empty()) return {{.message = made->complaint()}};
     screen_.rewrite(made, wanted, name);
     return {};
@@ -88,7 +88,8 @@ Reply DocumentCommands::rerun_or_refuse(const std::expected<RunDocument, std::st
 std::optional<Reply> DocumentCommands::on_text(std::string_view name, const Json& request,
                                                RunDocument document) {
     if (name == "settings")
-        return form_json(settings_form(document, request.value("filter", ""), context_.language));
+        return form_json(
+            settings_form(document, request.value("filter", ""), context_.say.language()));
     if (name == "set") {
         const std::string setting = request.at("setting");
         return rerun_or_refuse(with_setting(document, setting), setting);
@@ -96,7 +97,7 @@ std::optional<Reply> DocumentCommands::on_text(std::string_view name, const Json
     if (name == "add") {
         const auto part = static_cast<NewPart>(std::clamp<int>(request.at("part"), 0, 2));
         return rerun_or_refuse(
-            with_new_part(document, part, request.value("name", ""), context_.language),
+            with_new_part(document, part, request.value("name", ""), context_.say.language()),
             fmt::to_string(screen_.branches().all().size()));
     }
     document.text = request.at("text");
@@ -113,23 +114,18 @@ std::optional<Reply> DocumentCommands::on_search(std::string_view name, const Js
         search_.reset();
         auto started = RunSearch::start(
             *screen_.recording(), {request.at("guarantee"), request.value("hasAllModels", false)},
-            context_.language,
-            context_.working({"Listing the protocol steps…", "正在列出协议步骤…"}));
+            context_.say.language(), context_.working(msg("Listing the protocol steps…")));
         if (!started) return std::unexpected(started.error());
-        return search_json(search_.emplace(*std::move(started)).report(context_.language));
+        return search_json(search_.emplace(*std::move(started)).report(context_.say.language()));
     }
     if (name != "search-more" && name != "search-open") return std::nullopt;
-    if (!search_)
-        return std::unexpected(
-            context_.say({"This search has ended. Search again.", "这次搜索已结束，请重新搜索。"}));
+    if (!search_) return std::unexpected(context_.say("This search has ended. Search again."));
     if (name == "search-more") {
         search_->advance([] { return true; });
-        return search_json(search_->report(context_.language));
+        return search_json(search_->report(context_.say.language()));
     }
     const auto text = search_->minimized(request.at("seed"), [&](std::uint64_t runs) {
-        context_.host.on_progress(
-            -1,
-            context_.say({"Minimizing the run: {} runs so far", "正在最小化：已运行 {} 次"}, runs));
+        context_.host.on_progress(-1, context_.say("Minimizing the run: {} runs so far", runs));
         return true;
     });
     if (!text) return std::unexpected(text.error());
@@ -137,7 +133,7 @@ std::optional<Reply> DocumentCommands::on_search(std::string_view name, const Js
 }
 
 std::optional<Reply> DocumentCommands::command(std::string_view name, const Json& request) {
-    if (name == "complete") return completions_json(request.at("before"), context_.language);
+    if (name == "complete") return completions_json(request.at("before"), context_.say.language());
     if (name == "save" && request.at("kind") == "scenario" && !screen_.recording()->was_served()) {
         const Recording& run = *screen_.recording();
         const Position at = screen_.playhead().position();
@@ -153,8 +149,7 @@ std::optional<Reply> DocumentCommands::command(std::string_view name, const Json
     if (name != "settings" && name != "set" && name != "add" && name != "edit")
         return on_search(name, request);
     auto document = whole();
-    if (!document)
-        return std::unexpected(context_.say({"A trace cannot be edited.", "轨迹无法编辑。"}));
+    if (!document) return std::unexpected(context_.say("A trace cannot be edited."));
     return on_text(name, request, *std::move(document));
 }
 

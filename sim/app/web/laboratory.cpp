@@ -70,7 +70,7 @@ private:
     }
 
     Reply look(const Json& request) {
-        context_.language = request.value("language", "") == "zh" ? "zh" : "en";
+        context_.say = Speech(language_for(request.value("language", "")));
         context_.theme = &scene::theme_named(request.value("theme", ""));
         context_.is_slide = request.value("isSlide", false);
         context_.reduces_motion = request.value("reducesMotion", false);
@@ -134,8 +134,7 @@ std::string Laboratory::handle(std::string_view request) {
     try {
         return impl_->handle(Json::parse(request));
     } catch (const Json::exception&) {
-        return text_of({{"error", impl_->context().say({"This link or request is damaged.",
-                                                        "链接或请求已损坏。"})}});
+        return text_of({{"error", impl_->context().say("This link or request is damaged.")}});
     }
 }
 

@@ -18,10 +18,9 @@ constexpr std::array phase_names{"asking", "going", "told", "trying", "finished"
 constexpr std::array kind_names{"choice", "several", "number", "point"};
 constexpr std::array tone_names{"plain", "strong", "good", "mistake"};
 
-constexpr scene::Bilingual how_to_act{
+constexpr Translatable how_to_act = msg(
     "Choose a moment with the timeline or the step buttons. Then pick a fault above the stage, and "
-    "click its target.",
-    "用时间线或单步按钮选好时刻，在舞台上方选一种故障，再点击目标。"};
+    "click its target.");
 
 Json runs_json(const lesson::Runs& runs) {
     Json json = Json::array();
@@ -71,17 +70,17 @@ Json figures_json(const lesson::Screen& screen) {
 
 Json ending_json(const lesson::Screen& screen, const Context& context) {
     Json json = Json::array();
-    const auto add = [&](const scene::Bilingual& title, const lesson::Runs& runs) {
+    const auto add = [&](const Translatable& title, const lesson::Runs& runs) {
         if (!lesson::plain(runs).empty())
             json.push_back({{"title", context.say(title)}, {"runs", runs_json(runs)}});
     };
     const auto listed = [](const std::vector<std::string>& all) {
         return lesson::Runs{{fmt::format("{}", fmt::join(all, ", ")), {}}};
     };
-    add({"On a real cluster:", "在真实集群中："}, screen.signs);
-    add({"Settings:", "配置："}, listed(screen.settings));
-    add({"Log messages:", "日志会写："}, listed(screen.says));
-    add({"Simplified here:", "这里的简化："}, screen.simplified);
+    add(msg("On a real cluster:"), screen.signs);
+    add(msg("Settings:"), listed(screen.settings));
+    add(msg("Log messages:"), listed(screen.says));
+    add(msg("Simplified here:"), screen.simplified);
     return json;
 }
 
@@ -89,7 +88,7 @@ Json ending_json(const lesson::Screen& screen, const Context& context) {
 
 Json lesson_json(const lesson::Screen& screen, const lesson::Cursor& playhead,
                  const Context& context) {
-    const std::string& language = context.language;
+    const std::string& language = context.say.language();
     Json answers = Json::array();
     for (const lesson::AnswerRow& row : screen.answers)
         answers.push_back({{"text", lesson::plain(row.text)},

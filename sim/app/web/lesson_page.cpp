@@ -44,8 +44,9 @@ public:
         Frame frame = screen_.frame(size, bar_width);
         if (!chart_.bars.empty() && (!context_.is_slide || screen_.playhead().at_end())) {
             const double scale = size.width < narrow_width ? 0.75 : 1;
-            const scene::Look look{
-                *context_.theme, context_.language, {size.width / scale, size.height / scale}};
+            const scene::Look look{*context_.theme,
+                                   context_.say.language(),
+                                   {size.width / scale, size.height / scale}};
             frame.panes = {{.scale = scale, .list = scene::figure_chart(chart_, look)}};
         }
         frame.state.update(std::exchange(news_, Json::object()));
@@ -141,7 +142,7 @@ private:
         } else if (name == "restart") {
             player().return_to_lesson();
         } else if (name == "impossible") {
-            controller_->claim_impossible(context_.language);
+            controller_->claim_impossible(context_.say.language());
             return {};
         } else {
             return unknown_command(name);
@@ -156,7 +157,7 @@ private:
         if (player().prepared().steps.size() >= wanted || player().phase() == Phase::going)
             return {};
         const auto longer = lesson::prepare_first(wanted, player().prepared(),
-                                                  context_.working({"Simulating…", "正在模拟…"}));
+                                                  context_.working(msg("Simulating…")));
         if (!longer) return std::unexpected(without_scratch(longer.error(), context_));
         original_ = *longer;
         player().extend(*longer);
@@ -176,8 +177,7 @@ private:
         const lesson::Try* challenge = player().challenge();
         if (player().phase() != Phase::trying || setting >= challenge->settings.size() ||
             value >= challenge->settings[setting].values.size())
-            return std::unexpected(
-                context_.say({"This step has no such setting.", "这一步没有这项配置。"}));
+            return std::unexpected(context_.say("This step has no such setting."));
         const lesson::SettingChoice& choice = challenge->settings[setting];
         std::vector<std::string> sets = player().chosen_settings();
         // Where only one setting may change, another choice takes the first one back.
@@ -190,8 +190,8 @@ private:
     }
 
     Result<void> practice() {
-        const auto prepared = lesson::practise(
-            *original_, round_ + 1, context_.working({"Preparing the lesson…", "正在准备课程…"}));
+        const auto prepared = lesson::practise(*original_, round_ + 1,
+                                               context_.working(msg("Preparing the lesson…")));
         if (!prepared) return std::unexpected(prepared.error());
         ++round_;
         start(*prepared, 0);
@@ -214,7 +214,7 @@ private:
     void add_branch(const Run& run, bool /*is_solution*/) override { show_run(run, true); }
 
     void start_work(Work work) override {
-        std::string words = context_.say({"Simulating…", "正在模拟…"});
+        std::string words = context_.say("Simulating…");
         work([&](double part, const std::string& latest) {
             if (!latest.empty()) words = latest;
             context_.host.on_progress(part, words);
@@ -226,12 +226,12 @@ private:
     void cancel_work() override {}
 
     void show_error(const scenario::Text& message) override {
-        error_ = message.in(context_.language);
+        error_ = message.in(context_.say.language());
     }
 
     /// What the next frame says about the lesson, and what the viewer shows of it.
     void on_lesson_changed() override {
-        const std::string& language = context_.language;
+        const std::string& language = context_.say.language();
         const lesson::Library& library = catalog_.library();
         lesson::Screen screen = lesson::screen_of(player(), library.glossary, language);
         if (const auto& views = player().lesson().views_at(player().pictured_step());
@@ -281,7 +281,7 @@ Result<std::unique_ptr<Page>> open_lesson(const lesson::Lesson& lesson, const Js
     const auto step = std::clamp<std::int64_t>(place.value("step", std::int64_t{1}), 1, 1000);
     const auto prepared = lesson::prepare_first(
         static_cast<std::size_t>(step), {.lesson = lesson::as_taken(lesson, catalog.progress())},
-        context.working({"Preparing the lesson…", "正在准备课程…"}));
+        context.working(msg("Preparing the lesson…")));
     if (!prepared) return std::unexpected(without_scratch(prepared.error(), context));
     return std::make_unique<LessonPage>(*prepared, static_cast<std::size_t>(step - 1),
                                         std::move(text), context, catalog);

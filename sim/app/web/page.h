@@ -2,7 +2,7 @@
 // What the pages of the web app have in common: the sandbox, a run and a lesson.
 
 #include "sim/app/web/laboratory.h"
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/speech.h"
 #include "sim/tell/scene/draw_list.h"
 #include "sim/tell/scene/theme.h"
 
@@ -29,17 +29,13 @@ inline constexpr double narrow_width = 700;
 /// The host, and how the user wants things to look.
 struct Context {
     Host host;
-    std::string language = "en";
+    Speech say{"en"};
     const scene::Theme* theme = &scene::light_theme();
     bool reduces_motion = false;
     bool is_slide = false;  ///< a page has only its stage and its transport bar
 
-    template <class... Values>
-    std::string say(const scene::Bilingual& words, const Values&... values) const {
-        return fmt::format(fmt::runtime(words.in(language)), values...);
-    }
     /// A `go_on` for work of unknown length. It never says no: the host cancels by starting over.
-    std::function<bool()> working(const scene::Bilingual& what) const {
+    std::function<bool()> working(const Translatable& what) const {
         return [this, text = say(what)] {
             host.on_progress(-1, text);
             return true;

@@ -12,7 +12,8 @@ namespace brokerscope::sim::web {
 
 namespace {
 
-Json section(Bilingual title, const std::vector<Sentence>& sentences, std::string_view language) {
+Json section(Translatable title, const std::vector<Sentence>& sentences,
+             std::string_view language) {
     Json rows = Json::array();
     for (const Sentence& sentence : sentences) {
         Json& row =
@@ -27,11 +28,10 @@ Json section(Bilingual title, const std::vector<Sentence>& sentences, std::strin
 
 Reply explain_run(const Recording& recording, const std::vector<scenario::Scenario>& variants,
                   const Json& request, const Context& context) {
-    const std::string& language = context.language;
+    const std::string& language = context.say.language();
     TraceReader reader(recording.store());
     const scenario::Scenario whole = with_acts(recording.scenario());
-    const auto reruns = reruns_of(
-        recording, context.working({"Rerunning to find the cause…", "正在重跑以查明原因…"}));
+    const auto reruns = reruns_of(recording, context.working(msg("Rerunning to find the cause…")));
     const auto found = explain({.reader = reader,
                                 .graph = recording.graph(),
                                 .report = recording.report(),
@@ -65,13 +65,11 @@ Reply audit_files(const Json& request, const Context& context) {
         files.push_back({std::move(name), file.at("text").get<std::string>()});
     }
     if (files.empty())
-        return std::unexpected(
-            context.say({"Paste or add a configuration file first.", "请先粘贴或添加配置文件。"}));
-    audit::AuditOptions options{.language = context.language};
+        return std::unexpected(context.say("Paste or add a configuration file first."));
+    audit::AuditOptions options{.language = context.say.language()};
     if (!request.value("isFull", false)) options.models = {scenario::FaultModel::one_broker};
     options.go_on = [&](double done, std::uint64_t runs) {
-        context.host.on_progress(
-            done, context.say({"Auditing: {} runs so far", "正在审计：已运行 {} 次"}, runs));
+        context.host.on_progress(done, context.say("Auditing: {} runs so far", runs));
         return true;
     };
     const auto scan = audit::scan_sources(files, request.value("client", ""), std::move(options));

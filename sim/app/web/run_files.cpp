@@ -31,7 +31,7 @@ Result<void> write_trace_of(const Recording& recording, const std::string& path,
     auto saved = scenario::load(header.scenario, path);
     if (!saved) return std::unexpected(message_of(saved.error(), context));
     Session session(std::move(*saved));
-    session.run().finish(context.working({"Recording the trace…", "正在记录轨迹…"}));
+    session.run().finish(context.working(msg("Recording the trace…")));
     session.run().recorder().finish();
     add_findings(session.run(), header);
     return save_trace(path, header, session.run().recorder().store());
@@ -65,16 +65,14 @@ Result<Source> source_at(const Json& place, const Context& context) {
         const auto found = std::ranges::find(entries, source.id, &LibraryEntry::id);
         if (found == entries.end())
             return std::unexpected(
-                context.say({"The library has no scenario \"{}\".", "场景库中没有“{}”。"},
-                            source.id.substr(0, 80)));
+                context.say("The library has no scenario \"{}\".", source.id.substr(0, 80)));
         source.path = found->path;
     }
     std::error_code error;
     const bool is_small = std::filesystem::file_size(source.path, error) <= scenario_bytes_max;
     auto text = is_small ? lesson::text_of_file(source.path) : std::nullopt;
     if (!text)
-        return std::unexpected(context.say({"{} is not a trace, or a scenario of at most 1 MiB.",
-                                            "{} 既不是轨迹，也不是不超过 1 MiB 的场景。"},
+        return std::unexpected(context.say("{} is not a trace, or a scenario of at most 1 MiB.",
                                            without_scratch(source.path, context)));
     source.text = std::move(*text);
     return source;

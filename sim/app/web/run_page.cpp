@@ -50,11 +50,11 @@ public:
         if (has_tracks) size.height -= TracksView::height;
         Frame frame = screen_.frame(size, bar_width);
         if (has_tracks)
-            frame.panes.push_back(
-                {.at = {0, size.height},
-                 .list = tracks_view_.draw(
-                     tracks(), playhead,
-                     {*context_.theme, context_.language, {size.width, TracksView::height}})});
+            frame.panes.push_back({.at = {0, size.height},
+                                   .list = tracks_view_.draw(tracks(), playhead,
+                                                             {*context_.theme,
+                                                              context_.say.language(),
+                                                              {size.width, TracksView::height}})});
         if (context_.is_slide) return frame;
         if (const auto step = problems().step_at(playhead.position().event))
             frame.state["step"] = *step;
@@ -108,7 +108,7 @@ private:
         if (const std::pair wanted(screen_.recording(), screen_.viewer().staging().zoom);
             tracked_ != wanted) {
             tracked_ = wanted;
-            tracks_ = tracks_of(*wanted.first, wanted.second, context_.language);
+            tracks_ = tracks_of(*wanted.first, wanted.second, context_.say.language());
         }
         return tracks_;
     }
@@ -118,8 +118,8 @@ private:
         if (problems_ && problems_->recording() == run) return *problems_;
         // A damaged trace has no verdict.
         const bool is_whole = run->file() == nullptr || !run->file()->damage;
-        return problems_.emplace(
-            run, is_whole ? list_problems(*run, context_.language) : std::vector<ListedProblem>{});
+        return problems_.emplace(run, is_whole ? list_problems(*run, context_.say.language())
+                                               : std::vector<ListedProblem>{});
     }
 
     /// False: the command is not the Problems panel's.
@@ -168,9 +168,8 @@ private:
         if (!chosen || problems().diagnosis() != nullptr) return;
         const bool is_there = screen_.playhead().position().event == problems().event();
         const auto go_on = [&](int done) {
-            context_.host.on_progress(-1, context_.say({"Looking for the cause and a fix: rerun {}",
-                                                        "正在查找原因和修复：第 {} 次重跑"},
-                                                       done));
+            context_.host.on_progress(
+                -1, context_.say("Looking for the cause and a fix: rerun {}", done));
             return true;
         };
         problems().set_diagnosis(
@@ -184,12 +183,11 @@ private:
         if (diagnosis == nullptr || !diagnosis->fix) return;
         const TestedFix& fix = *diagnosis->fix;
         const RecordingPtr fixed =
-            run_with_fix(*screen_.recording(), fix, context_.working({"Simulating…", "正在模拟…"}));
+            run_with_fix(*screen_.recording(), fix, context_.working(msg("Simulating…")));
         const core::Instant start = problems().replay_start();
         std::vector<core::Instant> landmarks = problems().landmarks();
         stage_problem();
-        screen_.compare_with(compares ? fixed : nullptr, context_.say({"As it is", "原样"}),
-                             fix.name);
+        screen_.compare_with(compares ? fixed : nullptr, context_.say("As it is"), fix.name);
         if (!compares) {
             fixed_ = {fixed, fix.result};
             const std::optional<RunDocument> whole = document_.whole();
@@ -212,7 +210,7 @@ private:
     Json description() {
         const Recording& run = *screen_.recording();
         const scenario::Scenario& story = run.scenario();
-        const std::string& language = context_.language;
+        const std::string& language = context_.say.language();
         Json variants = Json::array();
         if (!source_.text.empty() && !screen_.branches().can_undo())
             for (const scenario::VariantInfo& one : story.variants)
@@ -260,8 +258,7 @@ Result<std::unique_ptr<Page>> open_run(const Source& source, const Json& place,
     if (from) own.text = from->text;
     auto story = scenario::load(own.text, own.path, {.variant = place.value("variant", "")});
     if (!story) return std::unexpected(message_of(story.error(), context));
-    RecordingPtr made =
-        Recording::make(std::move(*story), {}, context.working({"Simulating…", "正在模拟…"}));
+    RecordingPtr made = Recording::make(std::move(*story), {}, context.working(msg("Simulating…")));
     if (!made->complaint().empty()) return std::unexpected(made->complaint());
     auto page = std::make_unique<RunPage>(std::move(made), own, context);
     if (from)

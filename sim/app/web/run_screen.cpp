@@ -79,7 +79,7 @@ void RunScreen::set_focus(Viewer::EntityIds focus, Viewer::EntityIds kept, bool 
 }
 
 scene::Look RunScreen::look(scene::Size size) const {
-    return {*context_.theme, context_.language, size, {}, focus_, {}, kept_};
+    return {*context_.theme, context_.say.language(), size, {}, focus_, {}, kept_};
 }
 
 Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {
@@ -94,8 +94,7 @@ Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {
     const Viewer::Pane pane{
         .run = reel,
         .other = is_first ? beside_.get() : reel_.get(),
-        .disk = place ? reel.disk(*place, context_.working({"Reading the disk…", "正在读取磁盘…"}))
-                      : nullptr,
+        .disk = place ? reel.disk(*place, context_.working(msg("Reading the disk…"))) : nullptr,
         .has_controls = is_first && !context_.is_slide,
         .is_animated = true};
     const auto height = static_cast<int>(area.height / scale);
@@ -107,10 +106,7 @@ Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {
 std::string RunScreen::title_of(std::size_t side, bool is_narrow) const {
     // The text speaks of left and right, and one run may end before the other.
     std::string title = titles_[side];
-    if (is_narrow)
-        title = context_.say(side == 0 ? scene::Bilingual{"Left: {}", "左：{}"}
-                                       : scene::Bilingual{"Right: {}", "右：{}"},
-                             title);
+    if (is_narrow) title = context_.say(side == 0 ? msg("Left: {}") : msg("Right: {}"), title);
     if (scene::clock_text(reel_->time()) != scene::clock_text(beside_->time()))
         title += " · " + scene::clock_text((side == 0 ? reel_ : beside_)->time());
     return title;
@@ -134,7 +130,7 @@ std::vector<Pane> RunScreen::both_runs(scene::Rect area) {
 std::vector<Pane> RunScreen::one_of_two_runs(scene::Rect area) {
     using Look = stage::Button::Look;
     Pane tabs{.list = {.size = {area.width, 2 * tab_height}, .ground = context_.theme->ground}};
-    stage::Marks marks(tabs.list, *context_.theme, context_.language);
+    stage::Marks marks(tabs.list, *context_.theme, context_.say.language());
     for (std::size_t side = 0; side < 2; ++side)
         marks.button(
             {8, 3 + static_cast<double>(side) * tab_height, area.width - 16, tab_height - 4},
@@ -157,7 +153,7 @@ Frame RunScreen::frame(scene::Size size, double bar_width) {
         frame.panes = both_runs(area);
     stage::Transport transport = transport_of(*reel_, timeline_state());
     transport.can_undo = branches_.can_undo();
-    if (!context_.is_slide) transport.more = {{"views", context_.say({"View…", "视图…"})}};
+    if (!context_.is_slide) transport.more = {{"views", context_.say("View…")}};
     const double width = std::max(bar_width, 240.0);
     frame.timeline.push_back(
         {.list = stage::draw(transport, look({width, stage::transport_height(width)}))});
@@ -167,12 +163,12 @@ Frame RunScreen::frame(scene::Size size, double bar_width) {
         {"event", last == nullptr
                       ? std::string()
                       : scene::sentence_of(*last, {recording()->names(), recording()->index(),
-                                                   context_.language})}};
+                                                   context_.say.language()})}};
     return frame;
 }
 
 scene::TimelineState RunScreen::timeline_state() {
-    if (!marks_) marks_.emplace(*recording(), context_.language);
+    if (!marks_) marks_.emplace(*recording(), context_.say.language());
     return marks_->timeline(*reel_, future_);
 }
 

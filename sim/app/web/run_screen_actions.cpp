@@ -36,22 +36,19 @@ bool RunScreen::move(std::string_view entity, double across) {
 
 Json RunScreen::views() const {
     // In the order of `View`.
-    static constexpr scene::Bilingual names[] = {
-        {"Stage", "舞台"},    {"Space-time", "时空图"},  {"Metrics", "指标"},     {"Disk", "磁盘"},
-        {"Overview", "概览"}, {"Ownership", "分区归属"}, {"Durability", "持久性"}};
+    static constexpr Translatable names[] = {msg("Stage"),     msg("Space-time"), msg("Metrics"),
+                                             msg("Disk"),      msg("Overview"),   msg("Ownership"),
+                                             msg("Durability")};
     Json entries = Json::array();
-    for (const scene::Bilingual& name : names)
+    for (const Translatable& name : names)
         entries.push_back({{"text", context_.say(name)},
                            {"request", {{"do", "view"}, {"view", entries.size()}}}});
-    entries.insert(entries.begin() + 1,
-                   Json{{"text", context_.say({"Replicas and offsets", "副本和偏移量"})},
-                        {"request", {{"do", "replicas"}}}});
-    entries.push_back(
-        {{"text", reel_->real_time() ? context_.say({"Play at the story's pace", "按情节调整节奏"})
-                                     : context_.say({"Play in real time", "按真实时间播放"})},
-         {"request", {{"do", "press"}, {"entity", "button:real-time"}}}});
-    return {
-        {"choose", {{"title", context_.say({"View", "视图"})}, {"entries", std::move(entries)}}}};
+    entries.insert(entries.begin() + 1, Json{{"text", context_.say("Replicas and offsets")},
+                                             {"request", {{"do", "replicas"}}}});
+    entries.push_back({{"text", reel_->real_time() ? context_.say("Play at the story's pace")
+                                                   : context_.say("Play in real time")},
+                       {"request", {{"do", "press"}, {"entity", "button:real-time"}}}});
+    return {{"choose", {{"title", context_.say("View")}, {"entries", std::move(entries)}}}};
 }
 
 std::optional<Reply> RunScreen::command(std::string_view name, const Json& request) {
@@ -86,11 +83,11 @@ std::optional<Reply> RunScreen::command(std::string_view name, const Json& reque
 
 Reply RunScreen::enter(const std::string& text) {
     if (!asks_for_record_ && !viewer_.find_on_disk(*reel_, text))
-        return std::unexpected(context_.say({"Enter an offset such as 4711 or a time such as 3.2s.",
-                                             "请输入偏移量（如 4711）或时间（如 3.2s）。"}));
+        return std::unexpected(
+            context_.say("Enter an offset such as 4711 or a time such as 3.2s."));
     if (!asks_for_record_ || text.empty()) return Json::object();
-    FoundRecords found = find_records(*recording(), text, context_.language,
-                                      context_.working({"Finding the records…", "正在查找消息…"}));
+    FoundRecords found = find_records(*recording(), text, context_.say.language(),
+                                      context_.working(msg("Finding the records…")));
     found_ = std::move(found.list);
     Json entries = Json::array();
     for (const FoundRecord& one : found_)
@@ -111,18 +108,15 @@ Reply RunScreen::press(const std::string& entity, double across) {
     const auto disk = viewer_.disk_place(*reel_);
     const Viewer::Pressed pressed = viewer_.press(*reel_, entity);
     asks_for_record_ = pressed.kind == Kind::find_record;
-    const auto ask = [&](const scene::Bilingual& label) {
+    const auto ask = [&](const Translatable& label) {
         return Json{{"ask", {{"label", context_.say(label)}, {"text", ""}}}};
     };
     switch (pressed.kind) {
         case Kind::nothing: return Json::object();
         case Kind::act: return perform(pressed.act, {});
         case Kind::menu: return menu(pressed.target);
-        case Kind::find_record:
-            return ask({"Key, value or name of a record:", "消息的键、值或名称："});
-        case Kind::find_on_disk:
-            return ask({"Offset (such as 4711) or time (such as 3.2s):",
-                        "偏移量（如 4711）或时间（如 3.2s）："});
+        case Kind::find_record: return ask(msg("Key, value or name of a record:"));
+        case Kind::find_on_disk: return ask(msg("Offset (such as 4711) or time (such as 3.2s):"));
         case Kind::other: break;
     }
     const bool has_turned_disk = viewer_.view() == View::disk && viewer_.disk_place(*reel_) != disk;
@@ -135,7 +129,7 @@ Reply RunScreen::press(const std::string& entity, double across) {
 }
 
 Json RunScreen::menu(const std::string& entity) const {
-    const std::string& language = context_.language;
+    const std::string& language = context_.say.language();
     Json entries = Json::array();
     for (const Act& act : viewer_.aim(*reel_).acts(entity)) {
         Json choices = Json::array();
@@ -160,7 +154,7 @@ Json RunScreen::targets() {
     });
     std::ranges::stable_partition(
         all, [](const scene::Entity& one) { return one.kind == scene::EntityKind::message; });
-    all.push_back({.name = context_.say({"The whole cluster", "整个集群"})});
+    all.push_back({.name = context_.say("The whole cluster")});
     Json found = Json::array();
     for (const scene::Entity& one : all)
         if (std::ranges::any_of(viewer_.aim(*reel_).acts(one.id), &Act::legal))
@@ -173,18 +167,17 @@ Reply RunScreen::act(const Json& request) {
         viewer_.aim(*reel_).acts(request.at("entity").get<std::string>());
     const auto chosen = std::ranges::find(offered, request.at("act").get<std::string>(), &Act::id);
     if (chosen == offered.end())
-        return std::unexpected(
-            context_.say({"This action is not possible now.", "现在无法执行此操作。"}));
+        return std::unexpected(context_.say("This action is not possible now."));
     return perform(*chosen, request.value("choice", ""));
 }
 
 Reply RunScreen::perform(const Act& act, std::string_view way) {
-    if (!act.legal()) return std::unexpected(act.why_not.in(context_.language));
+    if (!act.legal()) return std::unexpected(act.why_not.in(context_.say.language()));
     auto choice = std::ranges::find(act.choices, way, &ActChoice::id);
     if (choice == act.choices.end()) choice = act.choices.begin();
     const Position now = reel_->position();
     RecordingPtr made = Recording::act(*recording(), now.time, choice->action, choice->end,
-                                       context_.working({"Simulating…", "正在模拟…"}));
+                                       context_.working(msg("Simulating…")));
     if (!made->complaint().empty()) return std::unexpected(made->complaint());
     branches_.add(std::move(made), now.time, {}, std::string(scenario::name_of(choice->action)));
     // The action happens a nanosecond after the playhead.

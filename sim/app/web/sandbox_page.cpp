@@ -23,7 +23,7 @@ public:
         built_.advance(seconds);
         Frame frame{.is_moving = built_.status().is_moving};
         frame.panes.push_back(
-            {.list = built_.frame(*context_.theme, context_.language, size,
+            {.list = built_.frame(*context_.theme, context_.say.language(), size,
                                   size.width < narrow_width && !context_.is_slide)});
         frame.state["isAiming"] = built_.status().is_aiming;
         return frame;
@@ -59,15 +59,14 @@ private:
             case sandbox::Request::ask_for_key:
                 return {
                     {"ask",
-                     {{"label", context_.say({"Key of the records that you send (empty for none):",
-                                              "你发送的消息的键（留空表示没有键）："})},
+                     {{"label", context_.say("Key of the records that you send (empty for none):")},
                       {"text", built_.state().key}}}};
             case sandbox::Request::ask_for_value:
-                return {{"ask",
-                         {{"label",
-                           context_.say({"Value of the records that you send (empty for a number):",
-                                         "你发送的消息的值（留空则使用数字）："})},
-                          {"text", built_.state().value}}}};
+                return {
+                    {"ask",
+                     {{"label",
+                       context_.say("Value of the records that you send (empty for a number):")},
+                      {"text", built_.state().value}}}};
             case sandbox::Request::explain: explain(); break;
             case sandbox::Request::list_problems: {
                 Json reply = as_document(Json::object());
@@ -77,7 +76,8 @@ private:
             case sandbox::Request::search: search(); break;
             case sandbox::Request::choose: return menu();
             case sandbox::Request::list_faults:
-                return as_document({{"actionsOf", "node:" + built_.menu(context_.language).title}});
+                return as_document(
+                    {{"actionsOf", "node:" + built_.menu(context_.say.language()).title}});
             case sandbox::Request::stop_work:
             case sandbox::Request::none: break;
         }
@@ -85,16 +85,15 @@ private:
     }
 
     void explain() {
-        const auto go_on =
-            context_.working({"Rerunning to find the cause…", "正在重跑以查明原因…"});
+        const auto go_on = context_.working(msg("Rerunning to find the cause…"));
         built_.show_story(
             sandbox::story_of(built_.scenario_text(), built_.focus().value_or(sandbox::Focus{}),
-                              context_.language, go_on),
-            context_.language);
+                              context_.say.language(), go_on),
+            context_.say.language());
     }
 
     Json menu() {
-        const sandbox::Menu offered = built_.menu(context_.language);
+        const sandbox::Menu offered = built_.menu(context_.say.language());
         Json entries = Json::array();
         for (const auto& [entity, text] : offered.entries)
             entries.push_back({{"text", text}, {"request", {{"do", "press"}, {"entity", entity}}}});
@@ -111,9 +110,7 @@ private:
         const auto report = [&](std::uint64_t done, std::uint64_t total) {
             context_.host.on_progress(
                 static_cast<double>(done) / static_cast<double>(total),
-                context_.say({"Searching for a fault that does harm: {} runs so far",
-                              "正在寻找会造成损害的故障：已运行 {} 次"},
-                             done));
+                context_.say("Searching for a fault that does harm: {} runs so far", done));
             return true;
         };
         built_.end_search(sandbox::break_it(built_.sandbox().deployment().setup(), report));
@@ -140,16 +137,14 @@ Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& con
     if (text.empty()) return page;
     if (sandbox::is_later_script(text))
         return std::unexpected(context.say(
-            {"This sandbox link is from a newer Brokerscope. Reload the page, or open the link on "
-             "the site that made it.",
-             "这个沙盒链接来自更新版本的 Brokerscope。请刷新页面，或在生成它的网站上打开。"}));
+            "This sandbox link is from a newer Brokerscope. Reload the page, or open the link on "
+            "the site that made it."));
     auto script = sandbox::parse_script(text);
     const core::Instant now{place.value("at", sandbox::Sandbox::opening.ns)};
     const core::Instant live = std::max(now, core::Instant{place.value("live", now.ns)});
     if (!script || now.ns < 0 || live > sandbox::time_max)
         return std::unexpected(
-            context.say({"This sandbox link is damaged, or exceeds the sandbox's limits.",
-                         "沙盒链接已损坏，或超出了沙盒的限制。"}));
+            context.say("This sandbox link is damaged, or exceeds the sandbox's limits."));
     page->built().open(std::move(*script), now, live);
     return page;
 }

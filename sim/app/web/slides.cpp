@@ -20,7 +20,7 @@ std::string svg_of(const Frame& frame, const Context& context) {
     scene::DrawList all{.size = slide_size, .ground = context.theme->ground};
     for (const Pane& pane : frame.panes)
         scene::append(all, scene::scaled(pane.list, pane.scale), pane.at);
-    return to_svg(all, {.language = context.language});
+    return to_svg(all, {.language = context.say.language()});
 }
 
 }  // namespace brokerscope::sim::web

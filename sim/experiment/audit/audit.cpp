@@ -22,14 +22,12 @@ public:
         audit_.warnings = intake_.warnings;
         audit_.simulated = describe(intake_.setup, say_);
         for (const Gap& gap : intake_.gaps)
-            audit_.not_modeled.push_back(say_("{}: {}", "{}：{}", place_of(gap.origin), gap.text));
+            audit_.not_modeled.push_back(say_("{}: {}", place_of(gap.origin), gap.text));
         choose_models();
         if (is_transactional())
             audit_.assumed.push_back(
                 say_("the producer commits every 4 records; exactly-once is judged from topic to "
-                     "topic, for a processor that commits its offsets in its transactions",
-                     "生产者每 4 条消息提交一次；“精确一次”针对在事务中提交 offset 的处理程序，从 "
-                     "topic 到 topic 判定"));
+                     "topic, for a processor that commits its offsets in its transactions"));
         faultless_ = searches_.run(intake_.setup);
         search_all_models();
         answer_all();
@@ -90,8 +88,7 @@ private:
         if (intake_.setup.has_racks())
             audit_.models.insert(audit_.models.begin() + 1, one_rack);
         else
-            audit_.assumed.push_back(
-                say_("no racks, so one-rack is not searched", "没有机架信息，因此不搜索 one-rack"));
+            audit_.assumed.push_back(say_("no racks, so one-rack is not searched"));
         audit_.models.push_back(power);
     }
 
@@ -107,8 +104,7 @@ private:
             Evidence& evidence = evidence_[{model}];
             begin_step(0, searched, i, audit_.models.size());
             if (model == FaultModel::one_rack && !intake_.setup.has_racks())
-                evidence.error =
-                    say_("no file gives the brokers' racks", "没有文件给出 broker 的机架");
+                evidence.error = say_("no file gives the brokers' racks");
             else
                 evidence = searches_.search(intake_.setup, {model}, enough_under(model));
         }
@@ -184,13 +180,13 @@ private:
         for (Finding& finding : audit_.findings) {
             if (finding.question == Question::skipped && finding.possible == false)
                 for (const std::string& risk : intake_.skip_risks)
-                    finding.reason += (finding.reason.empty() ? "" : say_("; ", "；")) + risk;
+                    finding.reason += (finding.reason.empty() ? "" : say_("; ")) + risk;
             if (finding.question == Question::availability && !intake_.outages.empty())
                 finding = {.question = finding.question,
                            .model = finding.model,
                            .possible = true,
                            .check = "failed",
-                           .faults = say_("None is needed.", "不需要任何故障。"),
+                           .faults = say_("None is needed."),
                            .result = intake_.outages.front().text};
         }
     }
@@ -199,8 +195,8 @@ private:
         for (const auto& [models, evidence] : evidence_) {
             if (evidence.defects.empty()) continue;
             const DefectiveRun& first = evidence.defects.front();
-            audit_.defects.push_back(say_("{}, seed {}: {}", "{}，种子 {}：{}",
-                                          scenario::to_string(models), first.seed, first.what));
+            audit_.defects.push_back(
+                say_("{}, seed {}: {}", scenario::to_string(models), first.seed, first.what));
         }
     }
 
@@ -208,23 +204,18 @@ private:
     std::string doubt_about(const Evidence& evidence, Question question) const {
         const SymptomSet wanted = symptoms_of(question);
         if (!evidence.error.empty()) return evidence.error;
-        if (!evidence.is_complete || !faultless_)
-            return say_("the search was stopped", "搜索已停止");
-        if (evidence.runs_with_faults == 0) return say_("no fault had an effect", "没有故障生效");
-        if (!evidence.defects.empty())
-            return say_("some runs showed a bug in Brokerscope",
-                        "有些运行触发了 Brokerscope 的缺陷");
+        if (!evidence.is_complete || !faultless_) return say_("the search was stopped");
+        if (evidence.runs_with_faults == 0) return say_("no fault had an effect");
+        if (!evidence.defects.empty()) return say_("some runs showed a bug in Brokerscope");
         const bool needs_consumer = symptoms[wanted.back()].needs_consumer;
         const Counts& counts = faultless_->counts;
         if (counts.acked == 0 && question != Question::availability)
-            return say_("no record is acknowledged, even without faults",
-                        "即使没有故障，也没有消息被确认");
+            return say_("no record is acknowledged, even without faults");
         if (counts.processed == 0 && needs_consumer)
             return say_("the consumer processes no record, even without faults{}",
-                        "即使没有故障，消费者也处理不了消息{}", consumer_error());
+                        consumer_error());
         if (!evidence.rules_out(wanted))
-            return say_("some runs ended with records unread or unreadable",
-                        "有些运行结束时仍有消息未读或不可读");
+            return say_("some runs ended with records unread or unreadable");
         return {};
     }
 
@@ -235,15 +226,14 @@ private:
             if ((needs_consumer || !gap.only_consumer) && std::ranges::count(keys, gap.key) == 0)
                 keys.push_back(gap.key);
         if (keys.empty()) return {};
-        return say_("nothing was found, but the runs lack {}", "未发现问题，但模拟中缺少 {}",
-                    say_.list(keys));
+        return say_("nothing was found, but the runs lack {}", say_.list(keys));
     }
 
     std::string consumer_error() const {
         if (!faultless_) return {};
         for (const ClientRow& client : faultless_->clients)
             if (!client.produces && !client.stopped_by.empty())
-                return say_(" ({})", "（{}）", client.stopped_by);
+                return say_(" ({})", client.stopped_by);
         return {};
     }
 
@@ -266,8 +256,7 @@ private:
         finding.possible = false;
         finding.reason = missing_guarantee(intake_.setup, *faultless_, wanted, say_);
         if (question == Question::availability)
-            finding.reason = say_("an outage can last longer than delivery.timeout.ms",
-                                  "故障的时间可能超过 delivery.timeout.ms");
+            finding.reason = say_("an outage can last longer than delivery.timeout.ms");
         return finding;
     }
 
@@ -313,23 +302,19 @@ private:
                 finding.possible.value_or(true))
                 (finding.possible ? failed : unknown).push_back(finding.name());
         if (!failed.empty())
-            return {guarantee, false,
-                    say_("{} does not hold: {}", "{} 不成立：{}", guarantee, say_.list(failed))};
+            return {guarantee, false, say_("{} does not hold: {}", guarantee, say_.list(failed))};
         if (!unknown.empty())
             return {guarantee, std::nullopt,
-                    say_("{} could not be judged: {}", "{} 无法判定：{}", guarantee,
-                         say_.list(unknown))};
+                    say_("{} could not be judged: {}", guarantee, say_.list(unknown))};
 
         if (guarantee == "exactly-once" && is_transactional())
             return {guarantee, true,
                     say_("exactly-once held from topic to topic in every run under {}; it does not "
                          "cover side effects",
-                         "从 topic 到 topic 的 exactly-once 在 {} "
-                         "下的每次运行中都成立；它不包括业务效果",
                          scenario::to_string(audit_.models))};
-        return {guarantee, true,
-                say_("{} held in every run under {}", "{} 在 {} 下的每次运行中都成立", guarantee,
-                     scenario::to_string(audit_.models))};
+        return {
+            guarantee, true,
+            say_("{} held in every run under {}", guarantee, scenario::to_string(audit_.models))};
     }
 
     const Intake& intake_;

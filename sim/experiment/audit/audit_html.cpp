@@ -56,7 +56,7 @@ std::string html_cell(const Finding& finding, const Wording& say, std::string_vi
     const bool is_starred = finding.possible && !finding.reason.empty();
     std::string content =
         fmt::format("<b>{}{}</b><small>{}</small>", say.answer(finding), is_starred ? "*" : "",
-                    is_possible ? say("details", "详情") : say.runs(finding.runs));
+                    is_possible ? say("details") : say.runs(finding.runs));
     if (is_possible)
         content = fmt::format("<a href=\"#{}{}\">{}</a>", id,
                               finding.same_as.empty() ? finding.name() : finding.same_as, content);
@@ -70,7 +70,7 @@ std::string html_table(const Audit& audit, const Wording& say, std::string_view 
                             scenario::to_string(model), say.model(model));
     if (!audit.combined.empty())
         html += fmt::format("<th scope=\"col\">combined<small>{}</small></th>",
-                            say("storms of many faults", "大量故障组成的风暴"));
+                            say("storms of many faults"));
     html += "</tr></thead>\n<tbody>\n";
     for (const std::vector<const Finding*>& row : table_rows(audit)) {
         html += fmt::format("<tr><th scope=\"row\">{}</th>", say.question(row.front()->question));
@@ -80,8 +80,7 @@ std::string html_table(const Audit& audit, const Wording& say, std::string_view 
     }
     return html + "</tbody></table></div>\n<p><small>" +
            say("“No” means that none of these runs found it. That is evidence, not proof. "
-               "* means that the settings do not guarantee it.",
-               "“未发现”表示这些运行都没有发现该问题。这是证据，不是证明。* 表示配置并不保证。") +
+               "* means that the settings do not guarantee it.") +
            "</small></p>\n";
 }
 
@@ -92,23 +91,20 @@ std::string html_finding(const Finding& finding, const Wording& say, std::string
     const auto field = [&](const std::string& label, const std::string& content) {
         if (!content.empty()) html += fmt::format("<dt>{}</dt><dd>{}</dd>\n", label, content);
     };
-    field(say("Fault", "故障"), xml_text(finding.faults));
-    field(say("Result", "结果"), xml_text(finding.result));
-    field(say("Cause", "原因"), xml_text(finding.cause));
+    field(say("Fault"), xml_text(finding.faults));
+    field(say("Result"), xml_text(finding.result));
+    field(say("Cause"), xml_text(finding.cause));
     std::string fix;
     for (const FileChange& change : finding.fix)
         fix += fmt::format("<code><b>{}</b></code> <small>{}</small><br>",
                            xml_text(change.spelled.text), xml_text(say.place(change)));
-    field(say("Fix", "修改"),
-          fix + xml_text(fmt::format("{}", fmt::join(finding.advice, say(" ", "")))));
+    field(say("Fix"), fix + xml_text(fmt::format("{}", fmt::join(finding.advice, say.space()))));
     if (!finding.scenario_path.empty())
-        field(say("Replay", "重现"), "<code>brokerscope run " +
-                                         xml_text(core::shell_word(finding.scenario_path)) +
-                                         "</code>");
+        field(say("Replay"), "<code>brokerscope run " +
+                                 xml_text(core::shell_word(finding.scenario_path)) + "</code>");
     return html +
            fmt::format("</dl>\n<details><summary>{}</summary><pre>{}</pre></details>\n</article>\n",
-                       say("Scenario for brokerscope run", "供 brokerscope run 使用的场景"),
-                       xml_text(finding.scenario_text));
+                       say("Scenario for brokerscope run"), xml_text(finding.scenario_text));
 }
 
 /// `id` starts the IDs of its elements.
@@ -118,7 +114,7 @@ std::string html_details(const Audit& audit, const Wording& say, std::string_vie
         html += fmt::format("<code>{}</code> <small>{}</small> ", xml_text(file.path),
                             to_string(file.kind));
     html += fmt::format("</p>\n<p class=\"faint\">{}</p>\n",
-                        xml_text(say("Simulated: {}", "模拟的配置：{}", audit.simulated)));
+                        xml_text(say("Simulated: {}", audit.simulated)));
 
     html += html_table(audit, say, id);
     for (const Finding& finding : audit.findings)
@@ -155,7 +151,7 @@ std::string to_html(const Scan& scan) {
         "<!doctype html>\n<html lang=\"{0}\">\n<meta charset=\"utf-8\">\n"
         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
         "<title>{1}</title>\n<style>{2}</style>\n<h1>{1}</h1>\n",
-        say("en", "zh"), say("Kafka configuration audit", "Kafka 配置审计"), page_style);
+        say.language(), say("Kafka configuration audit"), page_style);
     const std::optional<bool> holds = scan.holds();
     html += fmt::format("<p class=\"verdict {}\">{}</p>\n",
                         class_of(holds ? std::optional(!*holds) : std::nullopt),
@@ -167,8 +163,7 @@ std::string to_html(const Scan& scan) {
                         item.level == Problem::Level::error ? "yes" : "unknown",
                         xml_text(item.title), xml_text(item.place), xml_text(item.text));
         for (const std::string& fix : item.fixes)
-            html += fmt::format("<p>{}<code><b>{}</b></code></p>", say("Fix: ", "修改："),
-                                xml_text(fix));
+            html += fmt::format("<p>{}<code><b>{}</b></code></p>", say("Fix: "), xml_text(fix));
         for (const std::string& advice : item.advice)
             html += fmt::format("<p><code>{}</code></p>", xml_text(advice));
         html += "</article>\n";
@@ -177,14 +172,12 @@ std::string to_html(const Scan& scan) {
         html += fmt::format("<p class=\"faint\">{}</p>\n", xml_text(line));
     for (std::size_t i = 0; i < scan.audits.size(); ++i) {
         const UnitAudit& one = scan.audits[i];
-        html += fmt::format(
-            "<details><summary>{}</summary>\n{}</details>\n",
-            xml_text(say("Details: {} {}", "详情：{} {}", one.unit, say.list(one.topics))),
-            html_details(one.audit, say, i == 0 ? "" : fmt::format("{}-", i)));
+        html += fmt::format("<details><summary>{}</summary>\n{}</details>\n",
+                            xml_text(say("Details: {} {}", one.unit, say.list(one.topics))),
+                            html_details(one.audit, say, i == 0 ? "" : fmt::format("{}-", i)));
     }
-    return html +
-           fmt::format("<p><small>{}</small></p>\n</html>\n",
-                       say("Brokerscope, {} in all", "Brokerscope，共 {}", say.runs(scan.runs)));
+    return html + fmt::format("<p><small>{}</small></p>\n</html>\n",
+                              say("Brokerscope, {} in all", say.runs(scan.runs)));
 }
 
 }  // namespace brokerscope::sim::audit

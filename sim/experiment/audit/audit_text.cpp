@@ -21,8 +21,8 @@ public:
         files.reserve(audit_.files.size());
         for (const AuditedFile& file : audit_.files)
             files.push_back(fmt::format("{} ({})", file.path, to_string(file.kind)));
-        text_ += wrapped(say_("Audit of {}", "审计：{}", say_.list(files)), 0, 2);
-        text_ += wrapped(say_("Simulated: {}", "模拟的配置：{}", audit_.simulated), 0, 2);
+        text_ += wrapped(say_("Audit of {}", say_.list(files)), 0, 2);
+        text_ += wrapped(say_("Simulated: {}", audit_.simulated), 0, 2);
         write_table();
         int number = 0;
         for (const Finding& finding : audit_.findings)
@@ -69,11 +69,9 @@ private:
              at = text.find(yes, at + highlighted.size()))
             text.replace(at, yes.size(), highlighted);
         text_ += "\n" + text + "\n";
-        text_ += say_("  no (N): none of N runs found it. That is evidence, not proof.\n",
-                      "  未发现 (N)：N 次运行都没有发现。这是证据，不是证明。\n");
+        text_ += say_("  no (N): none of N runs found it. That is evidence, not proof.\n");
         if (!audit_.combined.empty())
             text_ += say_("  combined: each run is a storm of many faults of {}.\n",
-                          "  combined：每次运行都是由 {} 的大量故障组成的风暴。\n",
                           scenario::to_string(audit_.combined));
     }
 
@@ -86,24 +84,24 @@ private:
     }
 
     void write_finding(const Finding& finding, int number) {
-        text_ += "\n" +
-                 styled(say_("[{}] {}: {} (found in run {})", "[{}] {}：{}（第 {} 次运行发现）",
-                             number, say_.question(finding.question),
-                             scenario::to_string(finding.models()), finding.runs),
-                        "1") +
-                 "\n";
-        field(say_("Fault:", "故障："), finding.faults);
-        field(say_("Result:", "结果："), finding.result);
-        field(say_("Cause:", "原因："), finding.cause);
-        std::string label = say_("Fix:", "修改：");
+        text_ +=
+            "\n" +
+            styled(say_("[{}] {}: {} (found in run {})", number, say_.question(finding.question),
+                        scenario::to_string(finding.models()), finding.runs),
+                   "1") +
+            "\n";
+        field(say_("Fault:"), finding.faults);
+        field(say_("Result:"), finding.result);
+        field(say_("Cause:"), finding.cause);
+        std::string label = say_("Fix:");
         // Commands and settings are not wrapped, so that they can be copied.
         for (const FileChange& change : finding.fix)
             text_ += labeled(std::exchange(label, "")) +
                      styled(core::printable(change.spelled.text), "1") +
                      core::printable(fmt::format("   ({})", say_.place(change))) + "\n";
-        field(label, fmt::format("{}", fmt::join(finding.advice, say_(" ", ""))));
+        field(label, fmt::format("{}", fmt::join(finding.advice, say_.space())));
         if (!finding.scenario_path.empty())
-            text_ += labeled(say_("Replay:", "重现：")) + "brokerscope run " +
+            text_ += labeled(say_("Replay:")) + "brokerscope run " +
                      core::printable(core::shell_word(finding.scenario_path)) + "\n";
     }
 

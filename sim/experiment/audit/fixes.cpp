@@ -73,7 +73,7 @@ private:
     /// A replay can be harmless by chance, so a fix also keeps what the guarantees need.
     bool is_guaranteed(const std::vector<Remedy>& remedies, const SymptomSet& causes) {
         const std::optional<Report>& report = searches_.run(with_remedies(setup_, remedies));
-        return report && missing_guarantee(setup_, *report, causes, {}).empty();
+        return report && missing_guarantee(setup_, *report, causes, Wording("en")).empty();
     }
 
     bool has_limit() const {
@@ -117,26 +117,20 @@ std::string why_no_setting_helps(const Finding& finding, const Setup& setup, con
         finding.model == scenario::FaultModel::clients)
         return say(
             "Kafka aborts the open transaction of a producer that crashes or stalls, so the "
-            "application must send those records again.",
-            "生产者宕机或暂停时，Kafka 会中止其未完成的事务，应用必须重新发送这些消息。");
+            "application must send those records again.");
     if (question == Question::duplicates)
         return say(
             "A consumer that processes before it commits will repeat records after a failure. Make "
-            "its processing idempotent, for example with a unique key in its database.",
-            "先处理后提交的消费者在故障后必然会重复处理。请让处理过程幂等，例如在数据库中使用唯一键"
-            "。");
+            "its processing idempotent, for example with a unique key in its database.");
     if (question == Question::exactly_once)
         return say(
             "Late requests and markers are ruled out only by Kafka 4.2 with a Java client of 4.0 "
-            "or later (KIP-890, KIP-1228).",
-            "只有 Kafka 4.2 加上 4.0 及以上的 Java "
-            "客户端才能排除迟到的请求和标记（KIP-890、KIP-1228）。");
+            "or later (KIP-890, KIP-1228).");
     if (question == Question::availability)
         return say(
             "A send fails if an outage outlasts delivery.timeout.ms, so the application must "
             "handle "
-            "failed sends.",
-            "故障时间超过 delivery.timeout.ms 时发送就会失败，应用必须处理发送失败。");
+            "failed sends.");
     return {};
 }
 
@@ -149,17 +143,14 @@ void describe_fix(Finding& finding, const Setup& setup, const Evidence& original
     finding.advice.push_back(
         finding.is_fix_complete
             ? say("Tested: with this change, the same search finds nothing in {}.",
-                  "已验证：修改后，同样的搜索在 {}中没有再发现。", say.runs(evidence.runs))
+                  say.runs(evidence.runs))
             : say("Tested: with this change, the same search finds no {} in {}. The consumer can "
                   "still cause "
                   "it, and no setting prevents that.",
-                  "已验证：修改后，同样的搜索没有再发现 "
-                  "{}（{}）。消费者一侧仍可能出现，且没有配置能防止。",
                   finding.check, say.runs(evidence.runs)));
     if (const std::optional<Report>& report = searches.run(changed))
         if (const std::string why = missing_guarantee(changed, *report, wanted, say); !why.empty())
-            finding.advice.push_back(
-                say("It is still not guaranteed, because {}.", "但仍无保证，因为 {}。", why));
+            finding.advice.push_back(say("It is still not guaranteed, because {}.", why));
     for (const Remedy& remedy : remedies)
         if (!remedy.note.empty()) finding.advice.push_back(remedy.note);
     std::vector<std::string> worse;
@@ -169,8 +160,7 @@ void describe_fix(Finding& finding, const Setup& setup, const Evidence& original
             worse.push_back(say.question(question));
     }
     if (!worse.empty())
-        finding.advice.push_back(
-            say("Newly possible with it: {}.", "修改后新出现的问题：{}。", say.list(worse)));
+        finding.advice.push_back(say("Newly possible with it: {}.", say.list(worse)));
 }
 
 /// `Kafka 3.4 lacks KIP-966 (fixed in 4.1), KIP-903 (fixed in 3.5)`; empty if it has them all.
@@ -178,11 +168,9 @@ std::string missing_fixes(core::Release release, const Wording& say) {
     std::vector<std::string> missing;
     for (const core::Fix fix : replication_fixes)
         if (const core::FixRow& row = core::row_of(fix); !row.is_in(release))
-            missing.push_back(
-                say("{} (fixed in {})", "{}（{} 中修复）", row.name, core::to_string(row.since)));
+            missing.push_back(say("{} (fixed in {})", row.name, core::to_string(row.since)));
     if (missing.empty()) return {};
-    return say("Kafka {} lacks {}", "Kafka {} 缺少 {}", core::to_string(release),
-               say.list(missing));
+    return say("Kafka {} lacks {}", core::to_string(release), say.list(missing));
 }
 
 /// Whether a later release is the fix. Then `finding` says so.
@@ -197,8 +185,7 @@ bool advise_upgrade(Finding& finding, const Setup& setup, Searches& searches, co
     const Evidence& evidence = searches.search(upgraded, finding.models(), wanted);
     if (!evidence.rules_out(wanted)) return false;
     finding.advice.push_back(
-        say("{}. Upgrade to Kafka {}, where the same search finds nothing in {}.",
-            "{}。请升级到 Kafka {}，在该版本上同样的搜索在 {}中没有再发现。", missing,
+        say("{}. Upgrade to Kafka {}, where the same search finds nothing in {}.", missing,
             core::to_string(upgraded.release), say.runs(evidence.runs)));
     return true;
 }
@@ -212,7 +199,7 @@ std::string missing_guarantee(const Setup& setup, const Report& report, const Sy
         if (row == nullptr || row->configured.given) continue;
         return row->configured.because == because::without_replication_fix
                    ? missing_fixes(setup.release, say)
-                   : in_words({.because = row->configured.because}, say.language);
+                   : in_words({.because = row->configured.because}, say.language());
     }
     return {};
 }
@@ -232,23 +219,20 @@ void add_fix(Finding& finding, const Setup& setup, const Evidence& evidence, Sea
     if (result.kind == FixResult::Kind::found) {
         describe_fix(finding, setup, evidence, result.remedies, wanted, searches, say);
     } else if (searches.was_stopped()) {
-        finding.advice.push_back(
-            say("The audit was stopped before a fix was tested.", "审计在验证修改之前已停止。"));
+        finding.advice.push_back(say("The audit was stopped before a fix was tested."));
         return;
     } else if (result.kind == FixResult::Kind::undecided) {
         finding.advice.push_back(
-            say("No fix could be confirmed, because some of its runs could not be judged.",
-                "无法确认任何修改，因为其中有些运行无法判定。"));
+            say("No fix could be confirmed, because some of its runs could not be judged."));
         return;
     } else if (const auto some =
                    FixSearch(setup, finding.models(), wanted, searches).against_only(all, evidence);
                !some.empty()) {
         finding.fix = spell(setup, some, say);
         finding.advice.push_back(
-            say("Tested: this change prevents that run. Rarer faults can still cause it.",
-                "已验证：该修改能防止这次运行中的问题。更少见的故障仍可能导致它。"));
+            say("Tested: this change prevents that run. Rarer faults can still cause it."));
     } else {
-        finding.advice.push_back(say("No setting prevents it.", "没有配置能防止它。"));
+        finding.advice.push_back(say("No setting prevents it."));
     }
     if (finding.is_fix_complete) return;
     if (std::string why = why_no_setting_helps(finding, setup, say); !why.empty())

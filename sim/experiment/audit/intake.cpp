@@ -109,37 +109,32 @@ void take_in_commits(IntakeBuilder& builder) {
             builder.assume(
                 say("auto-commit is on, although Spring refuses to start a listener with it and "
                     "ack-mode {}",
-                    "自动提交已开启，但 Spring 不允许它与 ack-mode {} 同时使用", mode));
+                    mode));
         builder.assume(
             setup.consumer.get("enable.auto.offset.store") == "false"
-                ? say("the application stores each offset after it has processed the record",
-                      "应用处理完一条消息后才保存其 offset")
+                ? say("the application stores each offset after it has processed the record")
                 : say("the consumer processes records in its poll loop; with auto-commit, a "
-                      "thread pool could skip records",
-                      "消费者在 poll 循环中处理消息；自动提交时若使用线程池，可能跳过消息"));
+                      "thread pool could skip records"));
         return;
     }
     if (mode == "record" || mode == "manual_immediate") setup.commit_every = 1;
     // A group that ends with fewer records than ack-count would never commit them.
     if (mode.starts_with("count") || mode == "time")
         builder.assume(
-            say("ack-mode {} is simulated as batch; committing later only adds duplicates",
-                "ack-mode {} 按 batch 模拟；更晚提交只会增加重复", mode));
+            say("ack-mode {} is simulated as batch; committing later only adds duplicates", mode));
     if (mode.starts_with("manual"))
-        builder.assume(say("the listener calls acknowledge() after it has processed each record",
-                           "监听器处理完每条消息后调用 acknowledge()"));
+        builder.assume(say("the listener calls acknowledge() after it has processed each record"));
     if (mode.empty() && setup.consumer.file != nullptr)
-        builder.assume(say("the application commits after it has processed each poll",
-                           "应用处理完每次 poll 的消息后提交 offset"));
+        builder.assume(say("the application commits after it has processed each poll"));
     if (mode.empty() || setup.consumer.get("auto.offset.reset") != "latest") return;
     // AssignmentCommitOption.LATEST_ONLY_NO_TX commits the first position. The simulated topic is
     // still empty then, so that equals `earliest`, as long as the commit is not lost.
     if (setup.is_transactional() || setup.broker.number("offsets.topic.replication.factor") < 3)
         return;
     setup.starts_at_first_assignment = true;
-    builder.result.skip_risks.push_back(say(
-        "with auto.offset.reset=latest, a new group skips the records from before its first start",
-        "auto.offset.reset=latest 时，新的消费组会跳过首次启动之前的消息"));
+    builder.result.skip_risks.push_back(
+        say("with auto.offset.reset=latest, a new group skips the records from before its first "
+            "start"));
 }
 
 void take_in_clients(IntakeBuilder& builder) {
@@ -149,15 +144,13 @@ void take_in_clients(IntakeBuilder& builder) {
     take_in_client(builder, setup.consumer);
     if (setup.producer.file == nullptr)
         builder.assume(say(
-            "a producer with the defaults of the Java client 4.1, because no file configures one",
-            "没有文件配置生产者，使用 Java 客户端 4.1 的默认值"));
+            "a producer with the defaults of the Java client 4.1, because no file configures one"));
     if (setup.consumer.file == nullptr) {
         setup.consumer.set("auto.offset.reset", "earliest");
         setup.consumer.set("enable.auto.commit", "false");
         builder.assume(
             say("a consumer that starts at the earliest offset and commits after processing, "
-                "because no file configures one",
-                "没有文件配置消费者，假设它从最早的 offset 开始，处理完再提交"));
+                "because no file configures one"));
     }
     if (setup.consumer.values.contains("group.instance.id"))
         setup.consumer.set("group.instance.id", "member");
@@ -166,7 +159,8 @@ void take_in_clients(IntakeBuilder& builder) {
                       builder.has_gap("share.acquire.mode");
     for (const ConfigFile& file : builder.files) {
         if (file.has_clients() && builder.check_unknowns(file)) is_unknown = true;
-        if (file.skips_records) builder.result.skip_risks.push_back(say(*file.skips_records));
+        if (file.skips_records)
+            builder.result.skip_risks.push_back(file.skips_records->in(say.language()));
     }
     // No finding may rest on a default that an unknown value replaces.
     if (is_unknown && !setup.consumer.values.contains("auto.offset.reset"))
@@ -192,7 +186,7 @@ void slow_down_polling(IntakeBuilder& builder) {
              std::min<std::int64_t>(500, setup.broker.number("replica.lag.time.max.ms") / 2));
     if (!raised.empty())
         builder.assume(builder.say("longer polling intervals, to keep runs short: {}",
-                                   "为缩短运行时间，加长了轮询间隔：{}", builder.say.list(raised)));
+                                   builder.say.list(raised)));
 }
 
 }  // namespace
@@ -226,7 +220,7 @@ IntakeBuilder::Use IntakeBuilder::add_setting(SetupPart& part, const ConfigFile&
     const std::string where = place_of(setting.origin);
     const std::string& key = setting.origin.spelling;
     if (is_waived(setting.name, key)) {
-        assume(say("{}: {} is not set (--ignore)", "{}：视为未设置 {}（--ignore）", where, key));
+        assume(say("{}: {} is not set (--ignore)", where, key));
         return Use::used;
     }
     const auto value =
@@ -236,10 +230,10 @@ IntakeBuilder::Use IntakeBuilder::add_setting(SetupPart& part, const ConfigFile&
                                         "group.consumer.assignors"});
     if (found.kind == SettingKind::not_modeled || is_custom_class ||
         is_of_share_consumer(part, setting)) {
-        add_gap(setting.name, setting.origin,
-                is_custom_class ? say("{} names a custom class", "{} 指定了自定义类", key)
-                                : say("{} is not modeled", "{} 未建模", key),
-                part.role == ConfigRole::consumer);
+        add_gap(
+            setting.name, setting.origin,
+            is_custom_class ? say("{} names a custom class", key) : say("{} is not modeled", key),
+            part.role == ConfigRole::consumer);
         return Use::used;
     }
     if (!value) {
@@ -276,9 +270,9 @@ void IntakeBuilder::check_placeholders(const SetupPart& part, const ConfigFile& 
         const bool can_be_stated =
             found.kind == SettingKind::modeled || name == "replication.factor";
         add_gap(name, placeholder.origin,
-                is_computed ? say("{} is computed", "{} 由表达式算出", key)
-                            : say("{} is unknown, because {} has no value",
-                                  "{} 未知，因为 {} 没有值", key, placeholder.variable),
+                is_computed
+                    ? say("{} is computed", key)
+                    : say("{} is unknown, because {} has no value", key, placeholder.variable),
                 part.role == ConfigRole::consumer,
                 can_be_stated ? fmt::format("settings: {{{}: VALUE}}", name) : "",
                 is_computed ? "" : fmt::format("--define {}=VALUE", placeholder.variable));
@@ -289,9 +283,9 @@ bool IntakeBuilder::check_unknowns(const ConfigFile& file) {
     bool has_one = false;
     for (const config_files::Unknown& unknown : file.unknowns)
         if (unknown.topic.empty() || unknown.topic == result.setup.topic_name)
-            has_one |=
-                add_gap(unknown.key, unknown.origin, say(unknown.why), false, unknown.entry) &&
-                !unknown.keeps_defaults;
+            has_one |= add_gap(unknown.key, unknown.origin, unknown.why.in(say.language()), false,
+                               unknown.entry) &&
+                       !unknown.keeps_defaults;
     return has_one;
 }
 
@@ -330,19 +324,18 @@ void IntakeBuilder::list_files() {
             if (use != Use::unknown) continue;
             if (const auto meant = meant_.find(where.second); meant != meant_.end())
                 result.warnings.push_back(
-                    say("{}: {} is not a setting, so Kafka ignores it. Did you mean {}?",
-                        "{}：{} 不是配置项，Kafka 会忽略它。是不是想写 {}？", file.path,
+                    say("{}: {} is not a setting, so Kafka ignores it. Did you mean {}?", file.path,
                         where.second, meant->second));
             else
                 unknown.push_back(where.second);
         }
         if (!unknown.empty())
             assume(say("{}: no effect, because they are not settings for this kind of file: {}",
-                       "{}：以下不是这类文件的配置项，不起作用：{}", file.path, say.list(unknown)));
-        for (const config_files::Sentence& sentence : file.assumptions)
-            assume(say("{}: {}", "{}：{}", file.path, say(sentence)));
-        for (const config_files::Sentence& sentence : file.warnings)
-            result.warnings.push_back(say("{}: {}", "{}：{}", file.path, say(sentence)));
+                       file.path, say.list(unknown)));
+        for (const config_files::Text& sentence : file.assumptions)
+            assume(say("{}: {}", file.path, sentence.in(say.language())));
+        for (const config_files::Text& sentence : file.warnings)
+            result.warnings.push_back(say("{}: {}", file.path, sentence.in(say.language())));
         std::set<std::string> defaulted, missing;
         for (const config_files::Placeholder& placeholder : file.placeholders)
             if (is_modeled(placeholder.setting))
@@ -350,19 +343,17 @@ void IntakeBuilder::list_files() {
                     .insert(fmt::format("${{{}}} in {}", placeholder.variable,
                                         placeholder.origin.spelling));
         if (!defaulted.empty())
-            assume(say("{}: placeholders that take their default: {}", "{}：取默认值的占位符：{}",
-                       file.path, say.list({defaulted.begin(), defaulted.end()})));
+            assume(say("{}: placeholders that take their default: {}", file.path,
+                       say.list({defaulted.begin(), defaulted.end()})));
         if (!missing.empty())
-            assume(say("{}: placeholders without a value, treated as not set: {}",
-                       "{}：没有值的占位符，视为未设置：{}", file.path,
+            assume(say("{}: placeholders without a value, treated as not set: {}", file.path,
                        say.list({missing.begin(), missing.end()})));
         for (const std::string& key : file.not_modeled) {
             const std::string name = key.substr(0, key.find(':'));
             if (is_waived(name, key))
-                assume(say("{}: {} is not set (--ignore)", "{}：视为未设置 {}（--ignore）",
-                           file.path, name));
+                assume(say("{}: {} is not set (--ignore)", file.path, name));
             else
-                add_gap(name, {file.path, 1}, say("{} is not modeled", "{} 未建模", key));
+                add_gap(name, {file.path, 1}, say("{} is not modeled", key));
         }
         result.files.push_back({file.path, file.kind, {ignored.begin(), ignored.end()}});
     }
@@ -382,8 +373,7 @@ std::expected<Intake, std::string> take_in(const std::vector<ConfigFile>& files,
     slow_down_polling(builder);
     builder.assume(builder.say(
         "clients with the fixes of Kafka 4.1, two consumers in the group, and a producer that does "
-        "not resend after a failed send",
-        "客户端带有 Kafka 4.1 的修复，消费组有两个消费者，发送失败后应用不重发"));
+        "not resend after a failed send"));
     builder.list_files();
     if (!builder.error.empty()) return std::unexpected(std::move(builder.error));
     const auto loaded = scenario::load(scenario_text(builder.result.setup), "audit");

@@ -50,9 +50,6 @@ private:
             "{0}: a controller quorum of {1} survives no failure. With one controller down, no "
             "leader or ISR can change. Run 3 controllers, and see \"brokerscope run "
             "kraft-lost-majority\"",
-            "{0}：由 {1} 个控制器组成的仲裁组经不起任何故障。一个控制器宕机后，leader 和 ISR "
-            "都无法变更。"
-            "请运行 3 个控制器，并参见 \"brokerscope run kraft-lost-majority\"",
             core::printable(file->path), file->controllers));
     }
 
@@ -67,12 +64,12 @@ private:
     void choose_partitions() {
         auto& replicas = setup_.replicas;
         if (setup_.partitions > simulated_partitions_max)
-            builder_.assume(say_("{} of the {} partitions", "只模拟 {1} 个分区中的 {0} 个",
-                                 simulated_partitions_max, setup_.partitions));
+            builder_.assume(
+                say_("{} of the {} partitions", simulated_partitions_max, setup_.partitions));
         setup_.partitions = std::min(setup_.partitions, simulated_partitions_max);
         if (setup_.replication_factor > simulated_replicas_max)
-            builder_.assume(say_("{} of the {} replicas", "只模拟 {1} 个副本中的 {0} 个",
-                                 simulated_replicas_max, setup_.replication_factor));
+            builder_.assume(
+                say_("{} of the {} replicas", simulated_replicas_max, setup_.replication_factor));
         setup_.replication_factor = std::min(setup_.replication_factor, simulated_replicas_max);
         std::ranges::stable_sort(replicas, {}, [&](const auto& ids) { return racks_of(ids); });
         // An assignment that is as good as Kafka's own would only make equal topics differ.
@@ -98,8 +95,7 @@ private:
         if (is_usable) return;
         replicas.clear();
         builder_.assume(
-            say_("Kafka's own replica assignment, because the topic's does not match the brokers",
-                 "topic 的副本分配与 broker 不符，改用 Kafka 自己的分配"));
+            say_("Kafka's own replica assignment, because the topic's does not match the brokers"));
     }
 
     /// The brokers with replicas come first, then one of each rack in turn.
@@ -118,8 +114,7 @@ private:
         const std::int64_t kept =
             std::max({simulated_brokers_max, needed, setup_.replication_factor});
         if (std::ssize(ranked) > kept) {
-            builder_.assume(say_("{} of the {} brokers", "只模拟 {1} 个 broker 中的 {0} 个", kept,
-                                 ranked.size()));
+            builder_.assume(say_("{} of the {} brokers", kept, ranked.size()));
             ranked.resize(static_cast<std::size_t>(kept));
         }
         std::set<std::int32_t> ids;
@@ -154,7 +149,6 @@ private:
             builder_.result.outages.push_back(
                 {"too-few-brokers", origin_,
                  say_("Kafka cannot create the topic: it needs {} brokers, and the cluster has {}.",
-                      "Kafka 无法创建该 topic：需要 {} 个 broker，集群只有 {} 个。",
                       setup_.replication_factor, configured)});
         const std::string offsets = "offsets.topic.replication.factor";
         const std::int64_t offset_replicas =
@@ -166,13 +160,12 @@ private:
         if (setup_.has_racks() && setup_.brokers.size() > configured) {
             for (SetupBroker& broker : setup_.brokers)
                 if (broker.rack.empty()) broker.rack = fmt::format("other-{}", broker.id);
-            builder_.assume(say_("each broker without a file is in its own rack",
-                                 "没有配置文件的 broker 各在一个机架"));
+            builder_.assume(say_("each broker without a file is in its own rack"));
         }
         const std::int64_t count = std::ssize(setup_.brokers);
         if (!is_whole_)
             builder_.result.assumed.insert(builder_.result.assumed.begin(),
-                                           say_("{} brokers", "{} 个 broker", count));
+                                           say_("{} brokers", count));
         if (setup_.broker.number(offsets) <= count) return;
         if (is_whole_ && std::cmp_greater(setup_.broker.number(offsets), configured) &&
             builder_.result.gaps.empty() &&
@@ -181,8 +174,7 @@ private:
             builder_.result.outages.push_back(
                 {"too-few-brokers", origin_,
                  say_("No consumer group can start: {} is {}, and the number of brokers is {}.",
-                      "消费组无法启动：{} 是 {}，而 broker 只有 {} 个。", offsets,
-                      setup_.broker.number(offsets), configured)});
+                      offsets, setup_.broker.number(offsets), configured)});
         setup_.broker.set(offsets, std::to_string(count));
     }
 
@@ -214,8 +206,7 @@ void take_in_cluster(IntakeBuilder& builder) {
         {"under-min-isr", setup.broker.values.at(name).origin,
          say("No consumer group can start: {} is {}, and the replication factor of "
              "__consumer_offsets is {}.",
-             "消费组无法启动：{} 是 {}，而 __consumer_offsets 的副本数是 {}。", name,
-             setup.broker.get(name), replicas)});
+             name, setup.broker.get(name), replicas)});
     // The other questions need a group that works, and only the topic's own minimum decides them.
     setup.topic.set(name, setup.topic_setting(name));
     setup.broker.set(name, replicas);

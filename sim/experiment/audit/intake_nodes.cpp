@@ -50,10 +50,9 @@ void merge_setting(IntakeBuilder& builder, const std::vector<NodeSettings>& node
         if (has_reader && !reads(one))
             return builder.result.warnings.push_back(
                 builder.say("{}: {} has no effect on this role; the cluster uses {}",
-                            "{}：{} 在这个角色上不起作用；集群使用的是 {}",
                             place_of(own->second.origin), name, value));
-        builder.assume(builder.say("the nodes' settings differ; all are simulated with {}={}",
-                                   "各节点的配置不一致；统一按 {}={} 模拟", name, value));
+        builder.assume(
+            builder.say("the nodes' settings differ; all are simulated with {}={}", name, value));
     }
 }
 

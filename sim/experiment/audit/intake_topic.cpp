@@ -89,11 +89,10 @@ private:
         setup_ = with_topic(*chosen.first, *chosen.second, builder_);
         builder_.result.origin = {chosen.second->block.file, chosen.second->block.line};
         check_health(*chosen.second);
-        builder_.assume(say_("the scenarios call the topic events", "场景中该 topic 叫 events"));
+        builder_.assume(say_("the scenarios call the topic events"));
         if (setup_.broker.file == nullptr)
             builder_.assume(
-                say_("Kafka's defaults for the brokers, because no file configures them",
-                     "没有文件配置 broker，使用 Kafka 的默认值"));
+                say_("Kafka's defaults for the brokers, because no file configures them"));
     }
 
     void use_default_topic() {
@@ -106,13 +105,11 @@ private:
             setup_.broker.set("num.partitions", "2");
             builder_.assume(
                 say_("replication factor 3 and min.insync.replicas=2, because no file describes "
-                     "the cluster",
-                     "没有文件描述集群，假设副本数为 3，min.insync.replicas=2"));
+                     "the cluster"));
         } else {
             builder_.assume(
                 say_("a topic with the brokers' defaults (replication factor {}), because no file "
                      "describes one",
-                     "没有文件描述 topic，使用 broker 的默认值（副本数 {}）",
                      setup_.broker.number("default.replication.factor")));
         }
         setup_.partitions = setup_.broker.number("num.partitions");
@@ -126,10 +123,9 @@ private:
             if (count >= needed || !reported.insert(count == 0).second) continue;
             builder_.result.outages.push_back(
                 {count == 0 ? "no-leader" : "under-min-isr", builder_.result.origin,
-                 count == 0
-                     ? say_("Partition {} has no leader.", "分区 {} 没有 leader。", partition)
-                     : say_("Partition {} needs {} in-sync replicas, and has {}.",
-                            "分区 {} 需要 {} 个同步副本，只有 {} 个。", partition, needed, count)});
+                 count == 0 ? say_("Partition {} has no leader.", partition)
+                            : say_("Partition {} needs {} in-sync replicas, and has {}.", partition,
+                                   needed, count)});
         }
     }
 
@@ -139,10 +135,10 @@ private:
             // kafka-topics.sh lists the brokers' values too.
             if (setup_.topic.file != nullptr &&
                 setup_.topic.file->kind != config_files::FileKind::topics)
-                builder_.add_gap(name, builder_.result.origin,
-                                 say_("{} is the cluster's, and nothing links this topic to one",
-                                      "{} 由集群决定，而该 topic 没有关联任何集群", name),
-                                 false, "cluster: CLUSTER");
+                builder_.add_gap(
+                    name, builder_.result.origin,
+                    say_("{} is the cluster's, and nothing links this topic to one", name), false,
+                    "cluster: CLUSTER");
             return;
         }
         const auto set = setup_.broker.values.find(name);
@@ -158,8 +154,7 @@ private:
             scenario::role_reading(name, core::Fixes{}.in(setup_.release)) !=
                 scenario::ReadBy::brokers)
             builder_.add_gap(name, set->second.origin,
-                             say_("the controllers decide {}; add their file",
-                                  "{} 由控制器决定；请加上它们的配置文件", name));
+                             say_("the controllers decide {}; add their file", name));
     }
 
     /// An unknown value is simulated as a safe one, so that no finding rests on a guess.
@@ -200,15 +195,13 @@ private:
         if (setup_.topic.values.contains("retention.ms")) ms = setup_.topic.number("retention.ms");
         if (setup_.topic_setting("cleanup.policy").contains("compact"))
             builder_.result.skip_risks.push_back(
-                say_("compaction removes the older records of a key, even if they are unread",
-                     "日志压实会删除同一个 key 的旧消息，即使它们还未被读取"));
+                say_("compaction removes the older records of a key, even if they are unread"));
         if (ms < 0 || ms >= week || setup_.topic_setting("cleanup.policy") == "compact") return;
         const std::string time = ms >= hour     ? fmt::format("{} h", ms / hour)
                                  : ms >= minute ? fmt::format("{} min", ms / minute)
                                                 : fmt::format("{} ms", ms);
         builder_.result.skip_risks.push_back(
-            say_("retention deletes unread records if a consumer is down for more than {}",
-                 "消费者停机超过 {} 时，未读的消息会被保留策略删除", time));
+            say_("retention deletes unread records if a consumer is down for more than {}", time));
     }
 
     IntakeBuilder& builder_;

@@ -53,19 +53,18 @@ std::string missing_fixes(core::Release release) {
 void take_in_version(IntakeBuilder& builder) {
     const Wording& say = builder.say;
     core::Release& release = builder.result.setup.release;
-    std::string source = say("because no file states a version", "因为没有文件注明版本");
+    std::string source = say("because no file states a version");
     if (const auto& chosen = builder.options.release) {
         release = *chosen;
-        source = say("from --kafka", "来自 --kafka");
+        source = say("from --kafka");
     } else if (const config_files::Setting* const stated = read_release(builder)) {
-        source = say("from {}", "来自 {}", place_of(stated->origin));
+        source = say("from {}", place_of(stated->origin));
     }
-    builder.assume(
-        say("Kafka {} with KRaft, {}", "Kafka {}（KRaft），{}", core::to_string(release), source));
+    builder.assume(say("Kafka {} with KRaft, {}", core::to_string(release), source));
     if (const std::string missing = missing_fixes(release); !missing.empty())
         builder.assume(
             say("brokers that behave like Kafka 4.1 without {}; no other difference is simulated",
-                "broker 的行为同缺少 {} 的 Kafka 4.1；不模拟其他差异", missing));
+                missing));
 }
 
 }  // namespace brokerscope::sim::audit

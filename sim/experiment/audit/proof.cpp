@@ -12,15 +12,15 @@ namespace {
 
 /// Every firing, in order. The story of an explanation may omit some of them.
 std::string faults_text(const Recording& recording, TraceReader& reader, const Wording& say) {
-    const narrative::Words words{reader.names(), recording.scenario(), say.language};
+    const narrative::Words words{reader.names(), recording.scenario(), say.language()};
     std::string text;
     for (std::size_t place = 0; place < reader.size(); ++place) {
         const auto* fired = std::get_if<trace::FaultFired>(&reader.at(place).payload);
         if (fired == nullptr) continue;
-        if (!text.empty()) text += say(", then ", "，然后是");
+        if (!text.empty()) text += say(", then ");
         text += words.action(*fired);
     }
-    if (text.empty()) return say("None is needed.", "不需要任何故障。");
+    if (text.empty()) return say("None is needed.");
     if (text.starts_with("a ") || text.starts_with("an ")) text[0] = 'A';
     return words.sentence(text);
 }
@@ -51,17 +51,17 @@ void add_proof(Finding& finding, const Setup& setup, const Symptom& symptom,
                  .report = recording->report(),
                  .scenario = recording->scenario(),
                  .variants = no_variants},
-                {.check = finding.check, .language = say.language, .is_brief = true});
+                {.check = finding.check, .language = say.language(), .is_brief = true});
     ASSERT(explanation.has_value(), "a symptom that cannot be explained");
     finding.faults = faults_text(*recording, reader, say);
     const Counts& counts = recording->report().counts;
-    finding.result = finding.question != Question::availability
-                         ? explanation->headline
-                         : say("{} of {} sends failed.", "{1} 次发送中有 {0} 次失败。",
-                               counts.failed + counts.unknown, counts.sent);
+    finding.result =
+        finding.question != Question::availability
+            ? explanation->headline
+            : say("{} of {} sends failed.", counts.failed + counts.unknown, counts.sent);
     // `faults` already lists the faults, so these are only the mechanisms and the guarantee.
     for (const Sentence& reason : explanation->why)
-        finding.cause += (finding.cause.empty() ? "" : say(" ", "")) + reason.text;
+        finding.cause += (finding.cause.empty() ? "" : say.space()) + reason.text;
     if (finding.cause.empty()) finding.cause = explanation->cause;
 }
 

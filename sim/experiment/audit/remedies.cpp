@@ -45,7 +45,7 @@ public:
     /// Adds a row of the table of remedies, unless it would change nothing.
     void add(std::string_view id) {
         const cause::Remedy& row = cause::remedy(id);
-        Remedy remedy{{}, std::string(row.advice.in(say_.language)), rule_of(id)};
+        Remedy remedy{{}, std::string(row.advice.in(say_.language())), rule_of(id)};
         const auto lookup = [&](cause::Scope scope, std::string_view key) {
             return value_of(scope, key);
         };
@@ -57,7 +57,7 @@ public:
         if (remedy.changes.empty()) return;
         if (blocks_consumer_groups(with_remedies(setup_, {remedy}))) {
             remedy.changes.push_back({ConfigRole::broker, "offsets.topic.replication.factor", "3"});
-            remedy.note = cause::remedy("offsets-replication").advice.in(say_.language);
+            remedy.note = cause::remedy("offsets-replication").advice.in(say_.language());
         }
         if (remedy.changes.back().name.ends_with("replication.factor"))
             add_with_brokers(std::move(remedy));
@@ -75,8 +75,7 @@ public:
             Remedy remedy{{{is_own ? ConfigRole::topic : ConfigRole::broker,
                             is_own ? "replication.factor" : "default.replication.factor",
                             more.front().value, ChangeKind::replication_factor}},
-                          say_("Existing topics keep their replicas until they are reassigned.",
-                               "已有的 topic 要重新分配后才会增加副本。"),
+                          say_("Existing topics keep their replicas until they are reassigned."),
                           "too-few-replicas"};
             add_with_brokers(std::move(remedy));
         } else if (shares_racks()) {
@@ -168,12 +167,11 @@ FileChange spell_change(const Setup& setup, const SettingChange& change, const W
     const SetupPart& part = setup.part(change.role);
     const ConfigFile* file = part.file;
     const auto path = [&] { return file != nullptr ? file->path : std::string(); };
-    if (change.kind == ChangeKind::brokers)
-        return {path(), {say("run {} brokers", "部署 {} 个 broker", change.value)}};
+    if (change.kind == ChangeKind::brokers) return {path(), {say("run {} brokers", change.value)}};
     if (change.kind == ChangeKind::reassignment)
         return {path(),
                 {say("kafka-reassign-partitions.sh: put the replicas of {} in different racks",
-                     "kafka-reassign-partitions.sh：把 {} 的副本分到不同机架", setup.topic_name)}};
+                     setup.topic_name)}};
     SetupPart changed = part;
     changed.set(change.name, change.value);
     const SetupValue& value = changed.values.at(change.name);

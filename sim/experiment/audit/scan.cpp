@@ -12,32 +12,28 @@ using scenario::FaultModel;
 using Level = Problem::Level;
 
 std::string harm_of(const Finding& finding, const Wording& say) {
-    static const std::array<config_files::Sentence, question_names.size()> harms{
-        {{"Acknowledged records are lost", "已确认的消息会丢失"},
-         {"Records are duplicated", "消息会重复"},
-         {"Records are reordered", "消息会乱序"},
-         {"The consumer skips records", "消费者会跳过消息"},
-         {"Writes fail", "写入会失败"},
-         {"Exactly-once is broken", "精确一次会被破坏"}}};
-    static const std::map<FaultModel, config_files::Sentence> conditions{
-        {FaultModel::one_broker, {"one broker fails", "一个 broker 故障"}},
-        {FaultModel::one_rack, {"one rack fails", "一个机架故障"}},
-        {FaultModel::network, {"the network fails", "网络故障"}},
-        {FaultModel::clients, {"a client crashes or pauses", "客户端宕机或暂停"}},
-        {FaultModel::power, {"many machines lose power", "多台机器断电"}},
-        {FaultModel::operations, {"leaders or replicas move", "Leader 或副本迁移"}},
-        {FaultModel::errors, {"a broker responds with an error", "broker 返回错误"}}};
-    return say("{0} if {1}.", "{1}时，{0}。",
-               say(harms.at(static_cast<std::size_t>(finding.question))),
+    static const std::array<Translatable, question_names.size()> harms{
+        {msg("Acknowledged records are lost"), msg("Records are duplicated"),
+         msg("Records are reordered"), msg("The consumer skips records"), msg("Writes fail"),
+         msg("Exactly-once is broken")}};
+    static const std::map<FaultModel, Translatable> conditions{
+        {FaultModel::one_broker, msg("one broker fails")},
+        {FaultModel::one_rack, msg("one rack fails")},
+        {FaultModel::network, msg("the network fails")},
+        {FaultModel::clients, msg("a client crashes or pauses")},
+        {FaultModel::power, msg("many machines lose power")},
+        {FaultModel::operations, msg("leaders or replicas move")},
+        {FaultModel::errors, msg("a broker responds with an error")}};
+    return say("{0} if {1}.", say(harms.at(static_cast<std::size_t>(finding.question))),
                finding.combined.empty() ? say(conditions.at(finding.model))
-                                        : say("several faults overlap", "多个故障重叠"));
+                                        : say("several faults overlap"));
 }
 
 /// Turns the table of one configuration into causes.
 class Causes {
 public:
     Causes(const Intake& intake, const AuditOptions& options, Scan& scan)
-        : intake_(intake), options_(options), say_{options.language}, scan_(scan) {}
+        : intake_(intake), options_(options), say_(options.language), scan_(scan) {}
 
     std::vector<Problem> of(const Audit& result, Searches& searches) && {
         for (const Outage& outage : intake_.outages)
@@ -50,9 +46,8 @@ public:
                     add_possible(finding, wanted);
         if (intake_.setup.is_transactional() &&
             std::ranges::count(options_.required, "exactly-once") > 0)
-            scan_.risks.insert(
-                say_("exactly-once is judged from topic to topic, and does not cover side effects",
-                     "exactly-once 只针对从 topic 到 topic，不包括业务效果"));
+            scan_.risks.insert(say_(
+                "exactly-once is judged from topic to topic, and does not cover side effects"));
         const bool has_error = std::ranges::any_of(problems_, &Problem::fails);
         for (const Gap& gap : intake_.gaps)
             add_doubt(gap.text, gap.key, gap.origin, gap.entry, gap.option);
@@ -65,7 +60,7 @@ public:
             if (finding.question == Question::loss && finding.model == FaultModel::one_broker &&
                 !remedies_for(intake_.setup, finding.question, finding.model, say_).empty())
                 add_doubt(say_("no run lost a record, but there is no guarantee, because {}",
-                               "没有运行丢失消息，但并无保证，因为 {}", finding.reason),
+                               finding.reason),
                           "guarantee", intake_.origin, entry_to_accept("guarantee"));
             else if (finding.question == Question::skipped && !intake_.skip_risks.empty() &&
                      finding.reason.starts_with(intake_.skip_risks.front()))
@@ -114,11 +109,10 @@ private:
             as == Weight::warning && finding.fix.empty() &&
             (finding.check == "order-key" || finding.question == Question::availability);
         if (as == Weight::normal || is_beyond_settings) {
-            scan_.normal.insert(finding.question == Question::availability
-                                    ? say_("failed sends in a long outage", "长时间故障时发送失败")
-                                : finding.model == FaultModel::power
-                                    ? say_("loss if all replicas lose power", "所有副本断电时丢失")
-                                    : say_("repeats after a consumer crash", "消费者宕机后重复"));
+            scan_.normal.insert(
+                finding.question == Question::availability ? say_("failed sends in a long outage")
+                : finding.model == FaultModel::power       ? say_("loss if all replicas lose power")
+                                                     : say_("repeats after a consumer crash"));
             return;
         }
         for (const FileChange& change : finding.fix) {
@@ -137,7 +131,7 @@ private:
             problem_for(std::string(question_names.at(static_cast<std::size_t>(finding.question))),
                         finding, as);
         if (problem.finding == finding.name() && !finding.advice.empty())
-            problem.text += say_(" ", "") + finding.advice.back();
+            problem.text += say_.space() + finding.advice.back();
     }
 
     /// Plain properties are read as Java's. They pass only if they would with librdkafka too.
@@ -163,8 +157,7 @@ private:
         if (std::ranges::any_of(result.required,
                                 [](const Requirement& one) { return one.holds != true; }))
             add_doubt(say_("it passes with the Java client, but not with librdkafka; say whether "
-                           "it uses java or librdkafka",
-                           "Java 客户端能通过，librdkafka 不能；请指明它使用 java 还是 librdkafka"),
+                           "it uses java or librdkafka"),
                       "client", {guessed->path, 1}, "library: LIBRARY", "--client LIBRARY");
     }
 
@@ -178,8 +171,7 @@ private:
 
 std::string creation_of(const Intake& intake, const std::string& topic, const Wording& say) {
     return say("No file declares the topic {}, so it is auto-created with replication factor {}.",
-               "没有文件声明 topic {}，因此它会被自动创建，副本数为 {}。", topic,
-               intake.setup.replication_factor);
+               topic, intake.setup.replication_factor);
 }
 
 /// What a verdict rests on, although no file says it.
@@ -191,14 +183,12 @@ void add_assumed_parts(const std::vector<const Setup*>& setups, const Wording& s
         return one->producer.file != nullptr || one->consumer.file != nullptr;
     };
     if (std::ranges::any_of(setups, lacks_cluster))
-        scan.notes.insert(say(
-            "The assumed cluster has 3 replicas and min.insync.replicas=2. An application is "
-            "tried on it if nothing links it to another.",
-            "假设的集群有 3 个副本，min.insync.replicas=2。没有关联其他集群的应用在它上面测试。"));
+        scan.notes.insert(
+            say("The assumed cluster has 3 replicas and min.insync.replicas=2. An application is "
+                "tried on it if nothing links it to another."));
     if (!setups.empty() && std::ranges::none_of(setups, has_client) &&
         std::ranges::count(scan.rows, RowKind::application, &InventoryRow::kind) == 0)
-        scan.notes.insert(say("Clients were not checked. Add their folder or startup logs.",
-                              "未检查客户端。请加上它们的目录或启动日志。"));
+        scan.notes.insert(say("Clients were not checked. Add their folder or startup logs."));
 }
 
 }  // namespace
@@ -230,7 +220,7 @@ Scan ScanPlan::run(const Baseline& baseline) const {
         }
         searched.insert(one.scenario);
     }
-    add_assumed_parts(setups, {options.language}, scan);
+    add_assumed_parts(setups, Wording(options.language), scan);
     scan.runs = shared.runs();
     scan.excludes_power = options.models.empty();
     scan.is_complete = !shared.was_stopped();
@@ -250,8 +240,7 @@ void ScanPlan::judge(const Case& one, const AuditOptions& options, Searches& sea
            "a guarantee fails without a cause");
     scan.notes.insert(result.warnings.begin(), result.warnings.end());
     for (const std::string& defect : result.defects)
-        scan.notes.insert(say("A bug in Brokerscope (please report it): {}",
-                              "Brokerscope 的缺陷（请报告）：{}", defect));
+        scan.notes.insert(say("A bug in Brokerscope (please report it): {}", defect));
     std::string key = one.unit + one.scenario;
     for (const Problem& problem : problems) key += problem.rule + problem.key;
     const auto [position, is_new] = positions.try_emplace(key, scan.audits.size());
@@ -268,13 +257,12 @@ void ScanPlan::judge(const Case& one, const AuditOptions& options, Searches& sea
         if (problem.level == Level::error) {
             problem.entry = entry_to_accept(problem.rule);
             if (one.is_created && !is_own)
-                problem.text += say(" ", "") + creation_of(one.intake, one.topic, say);
+                problem.text += say.space() + creation_of(one.intake, one.topic, say);
         }
         if (own.kind == config_files::FileKind::code && is_own && !problem.fix.empty() &&
             problem.fix.front().spelled.line == 0)
             problem.text +=
-                say(" This is the library's default, and no code was found that changes it.",
-                    "这是客户端库的默认值，没有找到修改它的代码。");
+                say(" This is the library's default, and no code was found that changes it.");
         scan.problems.push_back(std::move(problem));
     }
 }
@@ -296,10 +284,9 @@ void ScanPlan::try_guess(const Case& one, AuditOptions options, Searches& search
         if (!problem.fails() || std::ranges::any_of(scan.problems, is_same) ||
             std::ranges::count(one.intake.gaps, problem.key, &Gap::key) > 0)
             continue;
-        std::string text =
-            say("nothing links it to \"{}\", but it would not pass there: {}",
-                "它没有关联到“{}”，但在该集群上不会通过：{}", one.cluster, problem.text);
-        if (one.is_created) text += say(" ", "") + creation_of(one.intake, one.topic, say);
+        std::string text = say("nothing links it to \"{}\", but it would not pass there: {}",
+                               one.cluster, problem.text);
+        if (one.is_created) text += say.space() + creation_of(one.intake, one.topic, say);
         return scan.problems.push_back({.level = Level::not_judged,
                                         .rule = "not-judged",
                                         .unit = one.unit,
@@ -331,8 +318,8 @@ void ScanPlan::accept(Scan& scan, const Baseline& baseline) const {
                 problem.suppressed_because = one.reason;
             else
                 scan.notes.insert(Wording{scan.language}(
-                    "{}: brokerscope:ignore needs a reason after the rule",
-                    "{}：brokerscope:ignore 的规则后面需要写明理由", place_of(problem.origin)));
+                    msg("{}: brokerscope:ignore needs a reason after the rule"),
+                    place_of(problem.origin)));
         }
     }
 }

@@ -73,11 +73,11 @@ std::string ScanPlan::list(bool as_json) const {
                         "  {:<9}{:<44} {}", value.value("role", ""),
                         value.value("name", "") + "=" + value.value("value", ""),
                         value["file"].is_null()
-                            ? say("default", "默认值")
+                            ? say("default")
                             : place_of({value.value("file", ""), value.value("line", 0)}))) +
                     "\n";
         for (const std::string& why : unknown)
-            text += core::printable(say("  not judged: {}", "  无法判定：{}", why)) + "\n";
+            text += core::printable(say("  not judged: {}", why)) + "\n";
     };
     for (const Case& one : cases_) {
         if (one.is_guess) continue;
@@ -96,9 +96,9 @@ std::string ScanPlan::list(bool as_json) const {
             {place_of(one.origin) + ": " + one.text});
     for (const InventoryRow& row : rows_)
         if (row.is_listed && row.kind == RowKind::development)
-            text += core::printable(say("{}: a development cluster, which is not audited",
-                                        "{}：开发用集群，不审计", row.name)) +
-                    "\n";
+            text +=
+                core::printable(say("{}: a development cluster, which is not audited", row.name)) +
+                "\n";
     return as_json
                ? ListJson{{"units", all}}.dump(1, ' ', false, ListJson::error_handler_t::replace) +
                      "\n"

@@ -60,8 +60,7 @@ public:
     /// Returns the first error.
     std::string run() && {
         if (const auto& failure = unit_.failure) {
-            add_unread(failure->origin, Wording{plan_.options_.language}(failure->why),
-                       failure->key);
+            add_unread(failure->origin, failure->why.in(plan_.options_.language), failure->key);
             if (!failure->entry.empty()) plan_.unread_.back().entry = failure->entry;
             return {};
         }
@@ -236,9 +235,8 @@ void ScanPlan::add_empty_scan(const Unit& development) {
                        .rule = "not-judged",
                        .unit = development.name,
                        .origin = origin,
-                       .text = Wording{options_.language}(
-                           "only a development cluster was found; to audit it, name this file",
-                           "只找到开发用集群；要审计它，请直接指定该文件"),
+                       .text = Wording{options_.language}(msg(
+                           "only a development cluster was found; to audit it, name this file")),
                        .key = "development",
                        .row = development.row,
                        .source_row = development.row,

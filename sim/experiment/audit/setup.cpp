@@ -219,8 +219,6 @@ std::string describe(const Setup& setup, const Wording& say) {
         "{} {}; topic {} with replication factor {}, min.insync.replicas={}; {} producer with "
         "acks={}, enable.idempotence={}; {} consumer with enable.auto.commit={}, "
         "auto.offset.reset={}",
-        "{} 个 broker{:.0}；topic {}：副本数 {}，min.insync.replicas={}；{} 生产者：acks={}，"
-        "enable.idempotence={}；{} 消费者：enable.auto.commit={}，auto.offset.reset={}",
         setup.brokers.size(), std::string_view(setup.brokers.size() == 1 ? "broker" : "brokers"),
         setup.topic_name, setup.replication_factor, setup.topic_setting("min.insync.replicas"),
         library(setup.producer), acks == "-1" ? "all" : acks,

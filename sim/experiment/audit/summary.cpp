@@ -13,11 +13,10 @@ namespace {
 std::string advice_of(const Scan& scan, const Problem& problem) {
     const Wording say{scan.language};
     if (problem.level != Problem::Level::not_judged || problem.entry.empty()) return {};
-    if (scan.is_of_named_files && !problem.option.empty())
-        return say("Add {}", "请加上 {}", problem.option);
+    if (scan.is_of_named_files && !problem.option.empty()) return say("Add {}", problem.option);
     const InventoryRow& row = scan.rows.at(problem.source_row);
-    return say("In {}, under {} > {}: {}", "在 {} 的 {} > {} 下写：{}",
-               config_files::audit_file_name, row.section(), row.name, problem.entry);
+    return say("In {}, under {} > {}: {}", config_files::audit_file_name, row.section(), row.name,
+               problem.entry);
 }
 
 /// Equal for problems that one change removes.
@@ -40,13 +39,12 @@ SummaryItem item_of(const Scan& scan, const std::vector<const Problem*>& alike,
             topics.push_back(problem->topic);
     }
     advice.erase("");
-    SummaryItem item{first.level, place_of(first.origin), say("not judged", "无法判定"), first.text,
+    SummaryItem item{first.level, place_of(first.origin), say("not judged"), first.text,
                      fixes_of(first, say)};
     item.advice.assign(advice.begin(), advice.end());
     if (first.level != Problem::Level::not_judged)
-        item.title = (first.level == Problem::Level::error ? say("error: ", "错误：")
-                                                           : say("warning: ", "警告：")) +
-                     first.rule;
+        item.title =
+            (first.level == Problem::Level::error ? say("error: ") : say("warning: ")) + first.rule;
     if (scan.units.size() > 1 && !first.origin.file.ends_with(first.unit))
         item.title += " [" + first_few({units.begin(), units.end()}, 2, say) + "]";
     const std::string topic = topics.empty() ? "" : "topic " + first_few(topics, 1, say);
@@ -56,7 +54,7 @@ SummaryItem item_of(const Scan& scan, const std::vector<const Problem*>& alike,
         item.title += " (" + topic + ")";
     if (!first.fix.empty() && !first.fix.front().note.empty() &&
         first.level == Problem::Level::error)
-        item.text += say(" ", "") + first.fix.front().note;
+        item.text += say.space() + first.fix.front().note;
     for (std::string& fix : item.fixes)
         if (fix.starts_with("kafka-configs.sh ") && !options.connection.empty())
             fix.insert(fix.find(' '), " " + options.connection);
@@ -94,7 +92,7 @@ std::string first_few(std::vector<std::string> items, std::size_t most, const Wo
     if (items.size() <= most) return say.list(items);
     const std::size_t rest = items.size() - most;
     items.resize(most);
-    return say("{} and {} more", "{} 及另外 {} 个", say.list(items), rest);
+    return say("{} and {} more", say.list(items), rest);
 }
 
 std::string message_of(const Scan& scan, const Problem& problem) {
@@ -103,8 +101,7 @@ std::string message_of(const Scan& scan, const Problem& problem) {
         fmt::format("{}{}: {}", problem.unit,
                     problem.topic.empty() ? "" : ", topic " + problem.topic, problem.text);
     if (!problem.fix.empty())
-        text += say(" Fix: {}", " 修改：{}",
-                    fmt::format("{}", fmt::join(fixes_of(problem, say), "; ")));
+        text += say(" Fix: {}", fmt::format("{}", fmt::join(fixes_of(problem, say), "; ")));
     if (const std::string advice = advice_of(scan, problem); !advice.empty())
         text += (text.ends_with('.') ? " " : ". ") + advice;
     return text;
@@ -154,8 +151,7 @@ std::vector<std::string> closing_lines(const Scan& scan, bool verbose) {
     const Wording say{scan.language};
     std::vector<std::string> lines;
     if (const auto count = std::ranges::count_if(scan.problems, &Problem::is_accepted); count > 0)
-        lines.push_back(say("Findings and unknowns that you have accepted: {}",
-                            "已接受的问题和未知项：{}", count));
+        lines.push_back(say("Findings and unknowns that you have accepted: {}", count));
     std::vector<std::string> clusters{std::string(config_files::assumed_cluster)};
     for (const InventoryRow& row : scan.rows)
         if (row.kind == RowKind::cluster) clusters.push_back(row.name);
@@ -167,28 +163,25 @@ std::vector<std::string> closing_lines(const Scan& scan, bool verbose) {
     if (is_advised(": CLUSTER"))
         lines.push_back(
             clusters.size() > 1
-                ? say("CLUSTER is one of {}.", "CLUSTER 可以是 {}。", first_few(clusters, 8, say))
+                ? say("CLUSTER is one of {}.", first_few(clusters, 8, say))
                 : say("No cluster was found. Add a file with the brokers' settings, or write "
-                      "assumed for CLUSTER.",
-                      "没有找到集群。请加上 broker 的配置文件，或把 CLUSTER 写成 assumed。"));
+                      "assumed for CLUSTER."));
     constexpr std::string_view file = config_files::audit_file_name;
     if (scan.is_of_named_files && is_advised(file))
-        lines.push_back(say("Name {} with the other files.", "请把 {} 与其他文件一起指定。", file));
+        lines.push_back(say("Name {} with the other files.", file));
     else if (!scan.is_of_named_files && scan.holds() != true)
         lines.push_back(say(
-            "audit --init writes {}, where accept: {{RULE: REASON}} also accepts an error.",
-            "audit --init 会生成 {}；在其中写 accept: {{RULE: REASON}} 也可以接受错误。", file));
+            "audit --init writes {}, where accept: {{RULE: REASON}} also accepts an error.", file));
     if (!scan.normal.empty())
-        lines.push_back(say("Normal for Kafka: {}.", "Kafka 的常态：{}。",
-                            fmt::format("{}", fmt::join(scan.normal, say("; ", "；")))));
+        lines.push_back(
+            say("Normal for Kafka: {}.", fmt::format("{}", fmt::join(scan.normal, say("; ")))));
     const auto add = [&](const std::set<std::string>& all, const std::string& label) {
         const std::size_t most = verbose ? all.size() : 3;
         for (const std::string& line : all | std::views::take(most)) lines.push_back(label + line);
-        if (all.size() > most)
-            lines.back() += say(" (and {} more)", "（另有 {} 条）", all.size() - most);
+        if (all.size() > most) lines.back() += say(" (and {} more)", all.size() - most);
     };
-    add(scan.risks, say("Not guaranteed: ", "不保证："));
-    add(scan.notes, say("Note: ", "注意："));
+    add(scan.risks, say("Not guaranteed: "));
+    add(scan.notes, say("Note: "));
     return lines;
 }
 
@@ -212,18 +205,16 @@ std::string to_text(const Scan& scan, const TextOptions& options) {
         text += styled(item.place + ": ", "1") + styled(item.title, is_error ? "1;31" : "33") +
                 (is_error ? "\n  " : ": ") + core::printable(item.text) + "\n";
         if (!item.fixes.empty())
-            text += say("  Fix: ", "  修改：") +
-                    styled(fmt::format("{}", fmt::join(item.fixes, "; ")), "1") + "\n";
+            text +=
+                say("  Fix: ") + styled(fmt::format("{}", fmt::join(item.fixes, "; ")), "1") + "\n";
         for (const std::string& advice : item.advice) text += "  " + core::printable(advice) + "\n";
-        if (!item.replay.empty())
-            text += say("  Replay: ", "  重现：") + core::printable(item.replay) + "\n";
+        if (!item.replay.empty()) text += say("  Replay: ") + core::printable(item.replay) + "\n";
     }
     if (!text.ends_with("\n\n")) text += "\n";
     for (const std::string& line : closing_lines(scan, options.verbose))
         text += core::printable(line) + "\n";
     if (!options.verbose)
         return text + say("Details: add {}-v. Counterexamples: add --save FOLDER.\n",
-                          "详情：加上 {}-v。反例：加上 --save FOLDER。\n",
                           std::string(scan.units.size() > 1 ? "--unit NAME " : ""));
     for (const UnitAudit& one : scan.audits)
         text += "\n" + styled(fmt::format("== {} {}", one.unit, say.list(one.topics)), "1") + "\n" +

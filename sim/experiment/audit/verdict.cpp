@@ -11,19 +11,16 @@ using Level = Problem::Level;
 
 /// `1 application`, or with `of`, `1 of 3 applications`.
 std::string counted(const Wording& say, RowKind kind, std::size_t count, std::size_t of = 0) {
-    constexpr auto nouns = std::to_array<std::array<std::string_view, 3>>({
-        {"application", "applications", "应用"},
-        {"cluster", "clusters", "集群"},
-        {"cluster", "clusters", "集群"},
-        {"folder of topics", "folders of topics", "topic 目录"},
-        {"other file", "other files", "其他文件"},
+    constexpr auto nouns = std::to_array<std::pair<Translatable, Translatable>>({
+        {msg("counted", "application"), msg("counted", "applications")},
+        {msg("counted", "cluster"), msg("counted", "clusters")},
+        {msg("counted", "cluster"), msg("counted", "clusters")},
+        {msg("counted", "folder of topics"), msg("counted", "folders of topics")},
+        {msg("counted", "other file"), msg("counted", "other files")},
     });
-    const auto& [one, many, chinese] = nouns.at(static_cast<std::size_t>(kind));
-    const std::string_view noun = say.language == "zh"       ? chinese
-                                  : std::max(count, of) == 1 ? one
-                                                             : many;
-    return of > 1 ? say("{} of {} {}", "{1} 个{2}中有 {0} 个", count, of, noun)
-                  : say("{} {}", "{} 个{}", count, noun);
+    const auto& [one, many] = nouns.at(static_cast<std::size_t>(kind));
+    const std::string noun = say(std::max(count, of) == 1 ? one : many);
+    return of > 1 ? say("{} of {} {}", count, of, noun) : say("{} {}", count, noun);
 }
 
 std::map<RowKind, std::size_t> audited_rows(const Scan& scan) {
@@ -57,17 +54,15 @@ public:
         for (const std::string& guarantee : scan_.required)
             if (scan_.holds(guarantee) == false) broken.push_back(guarantee);
         add(failed_, broken.empty() || say_.list(broken) == "at-least-once"
-                         ? say_("can lose records", "可能丢失消息")
-                         : say_("can break {}", "可能违反 {}", say_.list(broken)));
-        add(down_, say_(down_.size() == 1 ? "rejects writes now" : "reject writes now",
-                        "现在就会拒绝写入"));
+                         ? say_("can lose records")
+                         : say_("can break {}", say_.list(broken)));
+        add(down_, say_(down_.size() == 1 ? msg("rejects writes now") : msg("reject writes now")));
         add(doubtful_,
-            say_(doubtful_.size() == 1 ? "was not judged" : "were not judged", "无法判定"));
-        const std::string all = fmt::format("{}", fmt::join(parts_, say_("; ", "；")));
-        if (!failed_.empty() || !down_.empty()) return say_("FAIL: {}.", "不通过：{}。", all);
-        return is_single() ? say_("NOT JUDGED: the answer depends on something unknown.",
-                                  "无法判定：结果取决于未知的内容。")
-                           : say_("NOT JUDGED: {}.", "无法判定：{}。", all);
+            say_(doubtful_.size() == 1 ? msg("was not judged") : msg("were not judged")));
+        const std::string all = fmt::format("{}", fmt::join(parts_, say_("; ")));
+        if (!failed_.empty() || !down_.empty()) return say_("FAIL: {}.", all);
+        return is_single() ? say_("NOT JUDGED: the answer depends on something unknown.")
+                           : say_("NOT JUDGED: {}.", all);
     }
 
 private:
@@ -81,16 +76,15 @@ private:
         std::map<RowKind, std::size_t> counts;
         for (const auto& [kind, name] : subjects) ++counts[kind];
         if (is_single())
-            who = {say_(parts_.empty() ? "this configuration" : "it", "该配置")};
+            who = {say_(parts_.empty() ? msg("this configuration") : msg("it"))};
         else if (topics_ > 0)
-            who = {parts_.empty() ? say_("{} of {} topics", "{1} 个 topic 中有 {0} 个",
-                                         subjects.size(), topics_)
-                                  : say_("{}", "{} 个", subjects.size())};
+            who = {parts_.empty() ? say_("{} of {} topics", subjects.size(), topics_)
+                                  : say_(msg("a number of topics", "{}"), subjects.size())};
         else
             for (const auto& [kind, count] : counts)
                 who.push_back(counted(say_, kind, count, kind == RowKind::file ? 0 : rows_[kind]));
-        parts_.push_back(
-            fmt::format("{}{}{}", fmt::join(who, say_(" and ", "，")), say_(" ", ""), what));
+        parts_.push_back(fmt::format(
+            "{}{}{}", fmt::join(who, say_(msg("between clauses", " and "))), say_.space(), what));
     }
 
     const Scan& scan_;
@@ -104,10 +98,9 @@ private:
 TableRow table_row(const Scan& scan, const InventoryRow& row) {
     const Wording say{scan.language};
     const auto [verdict, reason] = result_of(scan, row);
-    const std::array words{say("FAIL: {}", "不通过：{}", reason),
-                           say("not judged: {}", "无法判定：{}", reason),
-                           say("accepted: {}", "已接受：{}", reason), say("PASS", "通过"),
-                           say("not audited: {}", "未审计：{}", reason)};
+    const std::array words{say("FAIL: {}", reason), say("not judged: {}", reason),
+                           say("accepted: {}", reason), say("PASS"),
+                           say("not audited: {}", reason)};
     return {{row.name, row.library, first_few({row.clusters.begin(), row.clusters.end()}, 1, say),
              words.at(static_cast<std::size_t>(verdict))},
             verdict};
@@ -117,9 +110,7 @@ TableRow table_row(const Scan& scan, const InventoryRow& row) {
 
 RowResult result_of(const Scan& scan, const InventoryRow& row) {
     const Wording say{scan.language};
-    if (row.units.empty())
-        return {Verdict::not_audited,
-                say("one broker, for development", "只有一个 broker，用于开发")};
+    if (row.units.empty()) return {Verdict::not_audited, say("one broker, for development")};
     std::map<Verdict, std::vector<std::string>> reasons;
     for (const Problem& problem : scan.problems) {
         if (&scan.rows[problem.row] != &row || problem.level == Level::warning) continue;
@@ -155,19 +146,17 @@ std::vector<TableRow> inventory_table(const Scan& scan, bool verbose) {
     if (const auto passed = std::ranges::count(others, Verdict::pass, &TableRow::verdict);
         passed > passed_max && !verbose) {
         std::erase_if(others, [](const TableRow& one) { return one.verdict == Verdict::pass; });
-        others.push_back(
-            {{say("{} more", "另外 {} 个", passed), "", "", say("PASS", "通过")}, Verdict::pass});
+        others.push_back({{say("{} more", passed), "", "", say("PASS")}, Verdict::pass});
     }
     std::vector<TableRow> table;
     const auto add = [&](const std::vector<TableRow>& rows, const std::string& name,
                          const std::string& library) {
         if (rows.empty()) return;
-        table.push_back(
-            {{name, library, say("Cluster", "集群"), say("Verdict", "结论")}, std::nullopt});
+        table.push_back({{name, library, say("Cluster"), say("Verdict")}, std::nullopt});
         table.insert(table.end(), rows.begin(), rows.end());
     };
-    add(applications, say("Application", "应用"), say("Library", "客户端库"));
-    add(others, say("Infrastructure", "基础设施"), say("Platform", "平台"));
+    add(applications, say("Application"), say(msg("of a client", "Library")));
+    add(others, say("Infrastructure"), say("Platform"));
     return table;
 }
 
@@ -175,8 +164,7 @@ std::string verdict_of(const Scan& scan) {
     const Wording say{scan.language};
     if (scan.holds() != true) return Tally(scan).text();
     if (scan.audits.empty() || std::ranges::any_of(scan.problems, &Problem::is_accepted))
-        return say("PASS: there is no finding except those that you have accepted.",
-                   "通过：除已接受的问题外，没有其他问题。");
+        return say("PASS: there is no finding except those that you have accepted.");
     std::vector<scenario::FaultModel> models = scan.audits.front().audit.models;
     if (scan.excludes_power) std::erase(models, scenario::FaultModel::power);
     const auto is_combined = [](const UnitAudit& one) { return !one.audit.combined.empty(); };
@@ -185,13 +173,9 @@ std::string verdict_of(const Scan& scan) {
         for (const auto& [kind, count] : audited_rows(scan))
             seen.push_back(counted(say, kind, count));
     return say("PASS: {} held{} in every run under {}{}.",
-               "通过：{1}{0} 在 {2} 下{3}的每次运行中都成立。",
                scan.required.empty() ? "at-least-once" : say.list(scan.required),
-               seen.empty() ? "" : say(" for {}", "对于 {}，", say.list(seen)),
-               scenario::to_string(models),
-               std::ranges::all_of(scan.audits, is_combined)
-                   ? say(", alone and combined", "（单独及组合）")
-                   : "");
+               seen.empty() ? "" : say(" for {}", say.list(seen)), scenario::to_string(models),
+               std::ranges::all_of(scan.audits, is_combined) ? say(", alone and combined") : "");
 }
 
 }  // namespace brokerscope::sim::audit

@@ -18,8 +18,8 @@ std::vector<std::string> reasons_for(const Audit& audit, std::optional<bool> ans
             if (other.question == finding.question && other.possible == answer &&
                 other.reason == finding.reason)
                 models.emplace_back(other.column());
-        std::string note = say("{} ({}): {}", "{}（{}）：{}", say.question(finding.question),
-                               say.list(models), finding.reason);
+        std::string note =
+            say("{} ({}): {}", say.question(finding.question), say.list(models), finding.reason);
         if (std::ranges::find(notes, note) == notes.end()) notes.push_back(std::move(note));
     }
     return notes;
@@ -28,18 +28,18 @@ std::vector<std::string> reasons_for(const Audit& audit, std::optional<bool> ans
 }  // namespace
 
 std::string Wording::list(const std::vector<std::string>& items) const {
-    return fmt::format("{}", fmt::join(items, language == "zh" ? "、" : ", "));
+    return fmt::format("{}", fmt::join(items, (*this)(msg(", "))));
 }
 
 std::string Wording::question(Question question) const {
     const Wording& say = *this;
     switch (question) {
-        case Question::loss: return say("Acknowledged records lost", "已确认的消息丢失");
-        case Question::duplicates: return say("Records duplicated", "消息重复");
-        case Question::order: return say("Records reordered", "消息乱序");
-        case Question::skipped: return say("Records skipped by the consumer", "消费者跳过消息");
-        case Question::availability: return say("Writes fail", "写入失败");
-        case Question::exactly_once: return say("Exactly-once broken", "精确一次被破坏");
+        case Question::loss: return say("Acknowledged records lost");
+        case Question::duplicates: return say("Records duplicated");
+        case Question::order: return say("Records reordered");
+        case Question::skipped: return say("Records skipped by the consumer");
+        case Question::availability: return say("Writes fail");
+        case Question::exactly_once: return say("Exactly-once broken");
     }
     UNREACHABLE("a question without a label");
 }
@@ -48,13 +48,13 @@ std::string Wording::model(scenario::FaultModel model) const {
     const Wording& say = *this;
     using enum scenario::FaultModel;
     switch (model) {
-        case one_broker: return say("one broker fails at a time", "每次一个 broker 故障");
-        case one_rack: return say("one rack fails at a time", "每次一个机架故障");
-        case network: return say("lost messages, cut links", "丢包、链路中断");
-        case clients: return say("clients crash or pause", "客户端宕机或暂停");
-        case power: return say("many machines lose power", "多台机器同时断电");
-        case operations: return say("leaders and replicas move", "leader 和副本迁移");
-        case errors: return say("brokers respond with errors", "broker 返回错误响应");
+        case one_broker: return say("one broker fails at a time");
+        case one_rack: return say("one rack fails at a time");
+        case network: return say("lost messages, cut links");
+        case clients: return say("clients crash or pause");
+        case power: return say("many machines lose power");
+        case operations: return say("leaders and replicas move");
+        case errors: return say("brokers respond with errors");
     }
     UNREACHABLE("a model without a label");
 }
@@ -68,12 +68,12 @@ std::string Wording::place(const FileChange& change) const {
 
 std::string Wording::answer(const Finding& finding) const {
     const Wording& say = *this;
-    if (!finding.possible) return say("unknown", "未知");
-    return *finding.possible ? say("YES", "会") : say("no", "未发现");
+    if (!finding.possible) return say("unknown");
+    return *finding.possible ? say("YES") : say(msg("not found by an audit", "no"));
 }
 
 std::string Wording::runs(std::uint64_t count) const {
-    return (*this)(count == 1 ? "{} run" : "{} runs", "{} 次运行", count);
+    return (*this)(count == 1 ? msg("{} run") : msg("{} runs"), count);
 }
 
 std::vector<NoteSection> note_sections(const Audit& audit) {
@@ -81,18 +81,15 @@ std::vector<NoteSection> note_sections(const Audit& audit) {
     std::vector<std::string> ignored;
     for (const AuditedFile& file : audit.files)
         if (!file.ignored.empty())
-            ignored.push_back(say("{}: {}", "{}：{}", file.path, say.list(file.ignored)));
+            ignored.push_back(say("{}: {}", file.path, say.list(file.ignored)));
     std::vector<NoteSection> sections{
-        {say("Bugs in Brokerscope (please report them)", "Brokerscope 的缺陷（请报告）"),
-         audit.defects},
-        {say("Warnings", "警告"), audit.warnings},
-        {say("Not judged", "无法判定"), reasons_for(audit, std::nullopt)},
-        {say("Not simulated, although it can affect delivery", "可能影响投递，但未模拟"),
-         audit.not_modeled},
-        {say("Not found, but not guaranteed by the settings (*)", "未发现，但配置并不保证（*）"),
-         reasons_for(audit, false)},
-        {say("Assumed", "假设"), audit.assumed},
-        {say("Ignored, with no bearing on delivery", "已忽略，与投递无关"), std::move(ignored)}};
+        {say("Bugs in Brokerscope (please report them)"), audit.defects},
+        {say("Warnings"), audit.warnings},
+        {say("Not judged"), reasons_for(audit, std::nullopt)},
+        {say("Not simulated, although it can affect delivery"), audit.not_modeled},
+        {say("Not found, but not guaranteed by the settings (*)"), reasons_for(audit, false)},
+        {say("Assumed"), audit.assumed},
+        {say("Ignored, with no bearing on delivery"), std::move(ignored)}};
     std::erase_if(sections, [](const NoteSection& section) { return section.notes.empty(); });
     return sections;
 }

@@ -1,25 +1,15 @@
 #pragma once
-// Text in English or Chinese, and the labels that all outputs share. Internal to this module.
+// The labels that all outputs share. Internal to this module.
 
 #include "sim/experiment/audit/audit.h"
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 
 #include <fmt/format.h>
 
 namespace brokerscope::sim::audit {
 
-struct Wording {
-    std::string language = "en";
-
-    template <class... Arguments>
-    std::string operator()(std::string_view en, std::string_view zh,
-                           const Arguments&... arguments) const {
-        return Speech(language).format({en, zh}, fmt::make_format_args(arguments...));
-    }
-
-    const std::string& operator()(const config_files::Sentence& text) const {
-        return language == "zh" ? text.zh : text.en;
-    }
+struct Wording : Speech {
+    using Speech::Speech;
 
     std::string list(const std::vector<std::string>& items) const;
     /// `Acknowledged records are lost`.

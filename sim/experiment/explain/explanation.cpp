@@ -40,7 +40,7 @@ public:
         if (!made_.cause.empty())
             parts.insert(parts.end(), {words_.say(title::cause), made_.cause});
         if (!made_.fix.empty()) parts.insert(parts.end(), {words_.say(title::fix), made_.fix});
-        made_.summary = words_.join(parts, {" ", ""});
+        made_.summary = words_.join(parts, words_.say.space());
         return std::move(made_);
     }
 
@@ -79,8 +79,7 @@ private:
             problem.reset();
             made_.check = "vacuous";
             made_.headline = words_.sentence(
-                words_.say({"A fault had no effect, so the run did not test what it was meant to",
-                            "有故障没有产生任何影响，这次运行没有测到想测的内容"}));
+                words_.say("A fault had no effect, so the run did not test what it was meant to"));
             made_.why = idle;
             made_.cause = idle.front().text;
         } else if (problem) {
@@ -106,13 +105,12 @@ private:
         if (problem.asked.name != harm.name && (!harm.fails_run || !question_.check.empty()))
             made_.headline =
                 words_.sentence(harm_text(problem.asked, original.outcome, {}, words_)) +
-                words_.say({" ", ""});
-        made_.headline +=
-            words_.sentence(harm_text(harm, original.outcome, found.example.seen, words_) +
-                            words_.aside(harm.kind == cause::Harm::Kind::check && harm.amount > 1
-                                             ? words_.say({"1 of {count} cases", "共 {count} 例"},
-                                                          {{"count", harm.amount}})
-                                             : ""));
+                words_.say.space();
+        made_.headline += words_.sentence(
+            harm_text(harm, original.outcome, found.example.seen, words_) +
+            words_.aside(harm.kind == cause::Harm::Kind::check && harm.amount > 1
+                             ? words_.say("1 of {count} cases", {{"count", harm.amount}})
+                             : ""));
         const std::string topic = run_.text(found.example.partition.topic);
         for (const AccountEntry& entry : what_.report.account)
             if (harm.kind == cause::Harm::Kind::check && made_.account.empty() &&
@@ -140,16 +138,13 @@ private:
 
     /// Real clients are told apart by their client.id alone.
     void tell_limits_of_a_recording(const Analysis& found) {
-        words_.append(made_.fix, {"none was tested, because a recording cannot be rerun",
-                                  "录制无法重跑，因此没有验证任何修改"});
+        words_.append(made_.fix, msg("none was tested, because a recording cannot be rerun"));
         if (found.example.reader.empty()) {
             if (what_.scenario.came.producers_share_a_name)
-                words_.append(made_.cause, {"One client.id had several producer IDs. If those were "
-                                            "different producers and not restarts, give each its "
-                                            "own client.id, because the checks treat them as one",
-                                            "一个 client.id 用过多个生产者 "
-                                            "ID。如果它们是不同的生产者而不是重启，请给每个生产者单"
-                                            "独的 client.id，因为检查会把它们当作一个"});
+                words_.append(made_.cause,
+                              msg("One client.id had several producer IDs. If those were "
+                                  "different producers and not restarts, give each its "
+                                  "own client.id, because the checks treat them as one"));
             return;
         }
         std::map<trace::Name, std::vector<std::string>> groups;
@@ -161,12 +156,9 @@ private:
             if (names.size() > 1 && (contains(names, found.example.reader) ||
                                      run_.text(client) == found.example.reader))
                 made_.cause = words_.sentence(words_.say(
-                    {"The client.id {client} is used in the groups {groups}, and the checks treat "
-                     "it as one consumer, so this may be a false alarm: give each consumer its own "
-                     "client.id",
-                     "client.id {client} 同时用于组 "
-                     "{groups}，检查会把它当作一个消费者，所以这可能是误报：请给每个消费者单独的 "
-                     "client.id"},
+                    "The client.id {client} is used in the groups {groups}, and the checks treat "
+                    "it as one consumer, so this may be a false alarm: give each consumer its own "
+                    "client.id",
                     {{"client", run_.text(client)}, {"groups", words_.list(names)}}));
     }
 

@@ -5,7 +5,7 @@
 #include "sim/experiment/explain/explanation.h"
 #include "sim/experiment/explain/titles.h"
 #include "sim/experiment/explain/wrapped_text.h"
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/thousandths.h"
 
@@ -63,12 +63,12 @@ struct Page {
     bool color = false;
     bool shows_account = true;
 
-    std::string_view label(Bilingual words) const { return words.in(say.language()); }
+    std::string_view label(Translatable words) const { return words.in(say.language()); }
     std::string strong(std::string_view text) const {
         return fmt::format("{}{}{}", color ? "\x1b[1m" : "", core::printable(text),
                            color ? "\x1b[0m" : "");
     }
-    std::string section(Bilingual heading, const std::string& body) const {
+    std::string section(Translatable heading, const std::string& body) const {
         return body.empty() ? "" : "\n" + strong(label(heading)) + "\n" + body;
     }
 
@@ -96,8 +96,7 @@ struct Page {
                                                        std::string(label(title::delivered))}};
         for (const RerunRow& row : rows)
             cells.push_back({"  " + shortened(row.label, label_max), row.harm_text,
-                             say.fill("{} of {}", "{}/{}", row.delivered, row.total),
-                             core::printable(row.note)});
+                             say("{} of {}", row.delivered, row.total), core::printable(row.note)});
         std::array<std::size_t, 4> widths{};
         for (const auto& line : cells)
             for (std::size_t i = 0; i < line.size(); ++i)
@@ -116,14 +115,12 @@ struct Page {
         std::string text;
         for (const HarmGroup& group : explanation.groups)
             if (group.is_distinct)
-                text +=
-                    say.fill("Also:  {}\n", "另有： {}\n", shortened(group.text, page_width - 9));
+                text += say("Also:  {}\n", shortened(group.text, page_width - 9));
         if (explanation.story.empty() && explanation.reruns.empty() && explanation.why.size() < 2)
             return text.empty() ? text : "\n" + text;
         const bool has_record = !explanation.check.empty() && !explanation.records.empty();
         return "\n" + text +
-               say.fill(
-                   "More:  --full{}{}\n", "更多： --full{}{}\n",
+               say("More:  --full{}{}\n",
                    has_record ? ", --record " + core::printable(explanation.records.front()) : "",
                    text.empty() ? "" : ", --check NAME");
     }
@@ -218,9 +215,7 @@ std::string to_text(const Explanation& explanation, std::string_view language, b
     for (const LogLine& line : explanation.logs)
         logs += indented(fmt::format(
             "{} {} {} ({}){}", log_time(explanation.time_zero, line.time), line.level, line.text,
-            line.source,
-            line.repeats > 0 ? page.say.fill(" (repeats: {})", "（重复 {} 次）", line.repeats)
-                             : ""));
+            line.source, line.repeats > 0 ? page.say(" (repeats: {})", line.repeats) : ""));
     for (const MetricMove& move : explanation.metrics)
         metrics += indented(fmt::format("{:<12} {:<34} {} → {} → {}   ({})", move.node, move.name,
                                         move.before, move.highest, move.after, move.mbean));

@@ -10,61 +10,48 @@ namespace brokerscope::sim::narrative {
 
 namespace {
 
-constexpr std::pair<std::string_view, Bilingual> action_words[] = {
-    {"lose", {"the loss of {target}", "丢失 {target}"}},
-    {"delay", {"a delay of {target}", "延迟 {target}"}},
-    {"hold", {"a hold on {target}", "扣留 {target}"}},
-    {"answer", {"the error {value} for {target}", "对 {target} 返回 {value}"}},
-    {"cut", {"a network cut between {first} and {second}", "切断 {first} 与 {second} 之间的网络"}},
-    {"partition",
-     {"a network partition that separates {first} from {second}",
-      "网络分区，把 {first} 与 {second} 隔开"}},
-    {"one-way",
-     {"a one-way network cut from {first} to {second}", "切断从 {first} 到 {second} 的单向网络"}},
-    {"isolate", {"the isolation of {target}", "隔离 {target}"}},
-    {"slow", {"a slow network between {first} and {second}", "{first} 与 {second} 之间的网络变慢"}},
-    {"crash", {"a crash of {target}", "{target} 宕机"}},
-    {"crash-at", {"a crash of {target} during a disk write", "{target} 在写磁盘时宕机"}},
-    {"power-loss", {"a power loss on {target}", "{target} 断电"}},
-    {"pause", {"a pause of {target}", "{target} 暂停"}},
-    {"shutdown", {"a shutdown of {target}", "关闭 {target}"}},
-    {"start", {"the start of {target}", "启动 {target}"}},
-    {"elect", {"a leader election for {target}", "为 {target} 选举 Leader"}},
-    {"disk.flush", {"a disk flush on {target}", "{target} 刷盘"}},
-    {"disk.full", {"a full disk on {target}", "{target} 的磁盘写满"}},
-    {"disk.slow",
-     {"a disk on {target} that is {value} times slower", "{target} 的磁盘慢 {value} 倍"}},
-    {"disk.error", {"a disk error on {target}", "{target} 的磁盘出错"}},
-    {"disk.stall", {"a stalled disk on {target}", "{target} 的磁盘停滞"}},
-    {"disk.lose-write", {"a lost disk write on {target}", "{target} 的磁盘丢失一次写入"}},
-    {"disk.misdirect", {"a misdirected disk write on {target}", "{target} 的磁盘写错位置"}},
-    {"disk.corrupt", {"a flipped bit on the disk of {target}", "{target} 的磁盘上一个比特翻转"}},
-    {"cpu.slow",
-     {"a CPU on {target} that is {value} times slower", "{target} 的 CPU 慢 {value} 倍"}},
-    {"clock.skew", {"a clock error of {value} on {target}", "{target} 的时钟偏差 {value}"}},
-    {"clock.forward", {"a wait of {target}", "等待 {target}"}},
-    {"clock.drift", {"clock drift on {target}", "{target} 的时钟漂移"}},
-    {"wipe", {"a disk wipe on {target}", "清空 {target} 的磁盘"}},
-    {"reassign", {"a reassignment of {target}", "迁移 {target}"}},
-    {"heal", {"the recovery from earlier faults", "从先前的故障中恢复"}},
-    {"scale",
-     {"a change in the number of {first} instances to {second}",
-      "把 {first} 的实例数改为 {second}"}},
-    {"create-topic", {"the creation of topic {target}", "创建主题 {target}"}},
-    {"delete-topic", {"the deletion of topic {target}", "删除主题 {target}"}},
-    {"add-partitions",
-     {"the expansion of topic {first} to {second} partitions",
-      "把主题 {first} 扩到 {second} 个分区"}},
-    {"delete-records",
-     {"the deletion of {first} below offset {second}",
-      "删除 {first} 中偏移量 {second} 之前的消息"}},
-    {"reset-offsets",
-     {"an offset reset for group {first} in topic {second}",
-      "重置组 {first} 在主题 {second} 上的偏移量"}},
-    {"expire", {"an immediate timeout for {target}", "让 {target} 立即超时"}},
-    {"set-quota", {"a quota for {target}", "给 {target} 设置配额"}},
-    {"set-config", {"a configuration change of {target}", "修改 {target} 的配置"}},
-    {"send", {"extra records from {target}", "{target} 额外发送消息"}},
+constexpr std::pair<std::string_view, Translatable> action_words[] = {
+    {"lose", msg("the loss of {target}")},
+    {"delay", msg("a delay of {target}")},
+    {"hold", msg("a hold on {target}")},
+    {"answer", msg("the error {value} for {target}")},
+    {"cut", msg("a network cut between {first} and {second}")},
+    {"partition", msg("a network partition that separates {first} from {second}")},
+    {"one-way", msg("a one-way network cut from {first} to {second}")},
+    {"isolate", msg("the isolation of {target}")},
+    {"slow", msg("a slow network between {first} and {second}")},
+    {"crash", msg("a crash of {target}")},
+    {"crash-at", msg("a crash of {target} during a disk write")},
+    {"power-loss", msg("a power loss on {target}")},
+    {"pause", msg("a pause of {target}")},
+    {"shutdown", msg("a shutdown of {target}")},
+    {"start", msg("the start of {target}")},
+    {"elect", msg("a leader election for {target}")},
+    {"disk.flush", msg("a disk flush on {target}")},
+    {"disk.full", msg("a full disk on {target}")},
+    {"disk.slow", msg("a disk on {target} that is {value} times slower")},
+    {"disk.error", msg("a disk error on {target}")},
+    {"disk.stall", msg("a stalled disk on {target}")},
+    {"disk.lose-write", msg("a lost disk write on {target}")},
+    {"disk.misdirect", msg("a misdirected disk write on {target}")},
+    {"disk.corrupt", msg("a flipped bit on the disk of {target}")},
+    {"cpu.slow", msg("a CPU on {target} that is {value} times slower")},
+    {"clock.skew", msg("a clock error of {value} on {target}")},
+    {"clock.forward", msg("a wait of {target}")},
+    {"clock.drift", msg("clock drift on {target}")},
+    {"wipe", msg("a disk wipe on {target}")},
+    {"reassign", msg("a reassignment of {target}")},
+    {"heal", msg("the recovery from earlier faults")},
+    {"scale", msg("a change in the number of {first} instances to {second}")},
+    {"create-topic", msg("the creation of topic {target}")},
+    {"delete-topic", msg("the deletion of topic {target}")},
+    {"add-partitions", msg("the expansion of topic {first} to {second} partitions")},
+    {"delete-records", msg("the deletion of {first} below offset {second}")},
+    {"reset-offsets", msg("an offset reset for group {first} in topic {second}")},
+    {"expire", msg("an immediate timeout for {target}")},
+    {"set-quota", msg("a quota for {target}")},
+    {"set-config", msg("a configuration change of {target}")},
+    {"send", msg("extra records from {target}")},
 };
 
 const scenario::Action* action_called(const scenario::Action& action, std::string_view word) {
@@ -121,22 +108,19 @@ std::vector<std::string> sides_of(const scenario::Action& action, const Words& w
 /// `Fetch responses from broker-1 to broker-2`.
 std::string filter_text(const scenario::MessageFilter& filter, const Words& words) {
     std::string api, from, to;
-    Bilingual kind = Bilingual{"messages", "报文"};
+    Translatable kind = msg("messages");
     for (const scenario::FieldCondition& field : filter.fields) {
         const auto* number = std::get_if<std::int64_t>(&field.value);
         const auto* nodes = std::get_if<scenario::NodeRefs>(&field.value);
         if (field.name == "api" && number != nullptr)
             api = std::string(core::to_string(static_cast<core::ApiKey>(*number))) + ' ';
         if (field.name == "kind" && number != nullptr)
-            kind = static_cast<trace::Kind>(*number) == trace::Kind::request
-                       ? Bilingual{"requests", "请求"}
-                       : Bilingual{"responses", "响应"};
+            kind = static_cast<trace::Kind>(*number) == trace::Kind::request ? msg("requests")
+                                                                             : msg("responses");
         if (field.name == "from" && nodes != nullptr)
-            from = words.say({" from {nodes}", "（{nodes} 发出）"},
-                             {{"nodes", refs_text(*nodes, words)}});
+            from = words.say(" from {nodes}", {{"nodes", refs_text(*nodes, words)}});
         if (field.name == "to" && nodes != nullptr)
-            to = words.say({" to {nodes}", "（发往 {nodes}）"},
-                           {{"nodes", refs_text(*nodes, words)}});
+            to = words.say(" to {nodes}", {{"nodes", refs_text(*nodes, words)}});
     }
     return api + words.say(kind) + from + to;
 }
@@ -190,11 +174,11 @@ const scenario::Action* action_of(const trace::FaultFired& fired, const Words& w
 }
 
 std::string Words::target(const scenario::Action* action) const {
-    if (action == nullptr) return say({"messages", "报文"});
+    if (action == nullptr) return say("messages");
     if (const scenario::MessageFilter* filter = filter_of(*action))
         return filter_text(*filter, *this);
     const std::vector<std::string> sides = sides_of(*action, *this);
-    return sides.empty() ? say({"messages", "报文"}) : list(sides);
+    return sides.empty() ? say("messages") : list(sides);
 }
 
 std::string Words::action(const trace::FaultFired& fired, const RoleHolders& holders) const {
@@ -206,8 +190,7 @@ std::string Words::action(const trace::FaultFired& fired, const RoleHolders& hol
     // The message that triggered a fault is written as `Produce response`.
     if (written.ends_with(" request") || written.ends_with(" response"))
         whom =
-            say(written.ends_with("request") ? Bilingual{"one {api} request", "一个 {api} 请求"}
-                                             : Bilingual{"one {api} response", "一个 {api} 响应"},
+            say(written.ends_with("request") ? msg("one {api} request") : msg("one {api} response"),
                 {{"api", written.substr(0, written.find(' '))}});
     if (written.empty() && known != nullptr && !nodes_of(*known).empty())
         parts = sides_of(*known, *this);
@@ -217,13 +200,10 @@ std::string Words::action(const trace::FaultFired& fired, const RoleHolders& hol
     }
     const auto* move = known != nullptr ? std::get_if<scenario::Reassign>(&known->what) : nullptr;
     if (move != nullptr && move->replicas.empty())
-        return say({"the cancellation of a reassignment of {target}", "取消 {target} 的迁移"},
-                   {{"target", whom}});
+        return say("the cancellation of a reassignment of {target}", {{"target", whom}});
     const auto* row =
         std::ranges::find(action_words, word, [](const auto& one) { return one.first; });
-    return say(row != std::end(action_words)
-                   ? row->second
-                   : Bilingual{"{action} on {target}", "对 {target} 执行 {action}"},
+    return say(row != std::end(action_words) ? row->second : msg("{action} on {target}"),
                {{"action", word},
                 {"target", whom},
                 {"first", parts.front()},

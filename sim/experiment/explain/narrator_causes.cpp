@@ -25,12 +25,10 @@ const Promise* promise_behind(const Analysis& found, const Report& report) {
 }
 
 std::string guarantee_sentence(const Promise& promise, const Words& words) {
-    return words.sentence(words.say(
-        promise.given
-            ? Bilingual{"The configuration should rule this out ({reason})",
-                        "按配置本不应发生（{reason}）"}
-            : Bilingual{"No guarantee applies, because {reason}", "这里没有保证，因为{reason}"},
-        {{"reason", in_words(promise, words.language)}}));
+    return words.sentence(words.say(promise.given
+                                        ? msg("The configuration should rule this out ({reason})")
+                                        : msg("No guarantee applies, because {reason}"),
+                                    {{"reason", in_words(promise, words.language)}}));
 }
 
 /// The sentence that names the needed faults, unless they are only restarts.
@@ -49,12 +47,10 @@ std::string faults_sentence(const Narrator& tell, const Analysis& found,
     if (faults.empty()) return {};
     if (const std::int64_t count = std::ssize(faults); faults.size() > faults_max) {
         faults.resize(faults_max - 1);
-        faults.push_back(words.say({"{count} more faults", "另外 {count} 个故障"},
-                                   {{"count", count - std::ssize(faults)}}));
+        faults.push_back(words.say("{count} more faults", {{"count", count - std::ssize(faults)}}));
     }
     if (found.causes.is_minimal) return words.sentence(words.list(faults));
-    return words.sentence(words.say({"it occurs with {faults}, but could not be rerun without each",
-                                     "在{faults} 的情况下出现，但无法逐个去掉后重跑"},
+    return words.sentence(words.say("it occurs with {faults}, but could not be rerun without each",
                                     {{"faults", words.list(faults)}}));
 }
 
@@ -72,15 +68,14 @@ std::vector<std::size_t> main_mechanisms(const Explanation& made) {
 }
 
 /// Lists `items`, then the clients and settings in `needed`. Empty if there is nothing to list.
-std::string needs_sentence(const Narrator& tell, Bilingual pattern,
+std::string needs_sentence(const Narrator& tell, Translatable pattern,
                            const std::vector<cause::Setting>& needed,
                            std::vector<std::string> items) {
     const Words& words = tell.words;
     std::vector<cause::Setting> settings;
     for (const cause::Setting& one : needed)
         if (one.key == "instances")
-            items.push_back(
-                words.say({"the client {name}", "客户端 {name}"}, {{"name", one.target}}));
+            items.push_back(words.say("the client {name}", {{"name", one.target}}));
         else
             settings.push_back(one);
     if (!settings.empty()) items.push_back(tell.settings_text(settings, &cause::Setting::was));
@@ -103,9 +98,8 @@ std::string Narrator::fault_text(std::int32_t fault) const {
     if (earliest == nullptr) return {};
     const std::string action = run.action_text(*earliest, words);
     if (varies)
-        return words.say(
-            {"{fault} ({count} times, first {action})", "{fault}（{count} 次，首先是{action}）"},
-            {{"fault", words.fault(fault)}, {"count", count}, {"action", action}});
+        return words.say("{fault} ({count} times, first {action})",
+                         {{"fault", words.fault(fault)}, {"count", count}, {"action", action}});
     return action + words.aside(count > 1 ? Speech(words.language).times(count) : "");
 }
 
@@ -116,12 +110,11 @@ std::vector<Sentence> Narrator::timeline(const History& history) const {
         const auto* fired = step.moment.as<trace::FaultFired>();
         std::string text =
             fired != nullptr
-                ? words.say({"Injected: {what}", "注入故障：{what}"},
-                            {{"what", run.action_text(step.moment, words)}})
+                ? words.say("Injected: {what}", {{"what", run.action_text(step.moment, words)}})
                 : scene::sentence_of(event, {words.names, run.graph.index(), words.language});
         if (step.moment.is<trace::ConnectionClosed>() && run.ends_process(step.moment))
-            text += words.aside(words.say({"closed by its shutdown", "因进程关闭而断开"}));
-        if (step.is_injected) text += words.aside(words.say({"injected", "注入的故障"}));
+            text += words.aside(words.say("closed by its shutdown"));
+        if (step.is_injected) text += words.aside(words.say("injected"));
         if (step.repeats > 1) text += fmt::format(" ×{}", step.repeats);
         sentences.push_back({event.time,
                              words.sentence(text),
@@ -179,24 +172,19 @@ void Narrator::tell_cause(const Analysis& found, const Report& report, Explanati
         if (!told.contains(one.key))
             (contains(found.settings, one) ? untold : others).push_back(one);
     }
-    parts.push_back(
-        needs_sentence(*this, {"It depends on {what}", "前提是：{what}"}, untold, restarts));
+    parts.push_back(needs_sentence(*this, msg("It depends on {what}"), untold, restarts));
     std::erase(parts, "");
     if (parts.empty())
-        parts.push_back(words.say(made.story.empty() ? Bilingual{"not found.", "未找到。"}
+        parts.push_back(words.say(made.story.empty() ? msg("not found.")
                                   : made.records.empty()
-                                      ? Bilingual{"not found; these are the events of that time.",
-                                                  "未找到；以下是那段时间的事件。"}
-                                      : Bilingual{"not found; this is the record's history.",
-                                                  "未找到；以下是这条消息的经历。"}));
+                                      ? msg("not found; these are the events of that time.")
+                                      : msg("not found; this is the record's history.")));
     if (found.causes.faults.empty() && !found.causes.only_faults.empty())
-        parts.push_back(words.say(
-            {"Such harm also occurs without the faults.", "没有故障时也会出现这类问题。"}));
+        parts.push_back(words.say("Such harm also occurs without the faults."));
     if (!others.empty())
         made.why.push_back(
             {.text = needs_sentence(*this,
-                                    {"The reruns also need {what}, perhaps only for the timing",
-                                     "重跑还需要 {what}，但可能只是影响了时序"},
+                                    msg("The reruns also need {what}, perhaps only for the timing"),
                                     others, {})});
     if (const Promise* promise = promise_behind(found, report)) {
         made.why.push_back({.text = guarantee_sentence(*promise, words)});
@@ -204,7 +192,7 @@ void Narrator::tell_cause(const Analysis& found, const Report& report, Explanati
                                promise->because != because::no_setting))
             parts.push_back(made.why.back().text);
     }
-    made.cause = words.join(parts, {" ", ""});
+    made.cause = words.join(parts, words.say.space());
 }
 
 }  // namespace brokerscope::sim::narrative

@@ -15,10 +15,9 @@ RerunRow rerun_row(std::string label, cause::Options options, const cause::Harm&
                    const cause::Outcome& outcome, const Words& words) {
     const std::optional<std::int64_t> value = value_of(harm, outcome);
     const cause::Delivery delivery = cause::delivery_of(outcome.report, harm.topic);
-    std::string text = value ? amount_text(harm, *value) : words.say({"not judged", "无法判定"});
+    std::string text = value ? amount_text(harm, *value) : words.say("not judged");
     if (harm.kind == cause::Harm::Kind::not_judged)
-        text = words.say(value == 0 ? Bilingual{"judged", "可判定"}
-                                    : Bilingual{"not judged", "无法判定"});
+        text = words.say(value == 0 ? msg("judged") : msg("not judged"));
     return {.label = std::move(label),
             .settings = std::move(options),
             .harm = value,
@@ -50,13 +49,13 @@ std::string release_text(const cause::Setting& setting, const Words& words) {
         if (fix != core::Fix::librdkafka_3575) release = std::max(release, row_of(fix).since);
     }
     if (release == core::Release{})
-        return words.say({"a release with {fixes}", "包含 {fixes} 的版本"},
-                         {{"fixes", words.list(fixes)}});
+        return words.say("a release with {fixes}", {{"fixes", words.list(fixes)}});
     return line_of(release) + words.aside(words.list(fixes));
 }
 
 /// `pattern` says how to make the change, unless it is an upgrade.
-Bilingual unless_upgrade(const cause::Attempt& attempt, Bilingual pattern, Bilingual upgrade) {
+Translatable unless_upgrade(const cause::Attempt& attempt, Translatable pattern,
+                            Translatable upgrade) {
     const std::vector<cause::Setting> own = settings_of(attempt.changes);
     return !own.empty() && is_upgrade(own.front()) ? upgrade : pattern;
 }
@@ -65,10 +64,9 @@ std::string change_text(const Narrator& tell, const cause::Attempt& attempt, boo
     if (attempt.variant == nullptr)
         return tell.settings_text(settings_of(attempt.changes), &cause::Setting::value,
                                   with_targets);
-    return tell.words.say(attempt.variant->variant.empty()
-                              ? Bilingual{"the base scenario", "基础场景"}
-                              : Bilingual{"the variant {name}", "变体 {name}"},
-                          {{"name", attempt.variant->variant}});
+    return tell.words.say(
+        attempt.variant->variant.empty() ? msg("the base scenario") : msg("the variant {name}"),
+        {{"name", attempt.variant->variant}});
 }
 
 std::string new_harms_text(const cause::Attempt& attempt, const Words& words) {
@@ -76,37 +74,35 @@ std::string new_harms_text(const cause::Attempt& attempt, const Words& words) {
     harms.reserve(attempt.new_harms.size());
     for (const auto& [harm, before] : attempt.new_harms)
         harms.push_back(counted_text(harm, harm.amount, words) +
-                        words.aside(before > 0 ? words.say({"was {n}", "原为 {n}"},
-                                                           {{"n", amount_text(harm, before)}})
-                                               : ""));
+                        words.aside(before > 0
+                                        ? words.say("was {n}", {{"n", amount_text(harm, before)}})
+                                        : ""));
     return words.list(harms);
 }
 
 std::string note_on(const cause::Attempt& attempt, const Words& words) {
-    if (attempt.result == Result::avoids_work) return words.say({"not a fix", "不算修复"});
-    if (attempt.result == Result::avoids_fault)
-        return words.say({"avoids the fault", "避开了故障"});
-    return attempt.new_harms.empty() ? ""
-                                     : words.say({"but {harms}", "但{harms}"},
-                                                 {{"harms", new_harms_text(attempt, words)}});
+    if (attempt.result == Result::avoids_work) return words.say("not a fix");
+    if (attempt.result == Result::avoids_fault) return words.say("avoids the fault");
+    return attempt.new_harms.empty()
+               ? ""
+               : words.say("but {harms}", {{"harms", new_harms_text(attempt, words)}});
 }
 
 /// What the user must know before making the change.
 void append_caveats(const cause::Attempt& attempt, const Words& words, std::string& text) {
     if (!attempt.new_harms.empty())
-        words.append(text, {"But then the run has {harms}", "但这样会出现：{harms}"},
+        words.append(text, msg("But then the run has {harms}"),
                      {{"harms", new_harms_text(attempt, words)}});
     if (attempt.cost && attempt.cost->is_significant())
         words.append(text,
-                     {"Without faults, median produce latency rises from {before} to {after}",
-                      "没有故障时，发送延迟中位数从 {before} 升至 {after}"},
+                     msg("Without faults, median produce latency rises from {before} to {after}"),
                      {{"before", duration_text(attempt.cost->before)},
                       {"after", duration_text(attempt.cost->after)}});
     const cause::Remedy* told = nullptr;
     for (const cause::Change& change : attempt.changes)
         if (std::exchange(told, change.remedy) != change.remedy && told != nullptr &&
-            !told->advice.en.empty())
-            text = words.join({text, words.say(told->advice)}, {" ", ""});
+            !told->advice.english.empty())
+            text = words.join({text, words.say(told->advice)}, words.say.space());
 }
 
 /// Whether it undoes one of the mechanisms of a cause, and so is worth its remark.
@@ -124,7 +120,7 @@ const cause::Attempt* alternative_to(const cause::Attempt& best,
             other.changes.size() == 1 && other.is_guaranteed >= best.is_guaranteed) {
             const cause::Change& change = other.changes.front();
             if (change.remedy != nullptr &&
-                (change.remedy->advice.en.empty() || undoes_a_mechanism(*change.remedy)) &&
+                (change.remedy->advice.english.empty() || undoes_a_mechanism(*change.remedy)) &&
                 !contains(own, change.settings.front().key, &cause::Setting::key))
                 return &other;
         }
@@ -144,25 +140,19 @@ std::string no_fix_text(const Narrator& tell, const Analysis& found) {
     const Words& words = tell.words;
     std::string text;
     words.append(text, found.fixes.is_complete
-                           ? Bilingual{"none was found", "未找到"}
-                           : Bilingual{"none was found, but some reruns took too long",
-                                       "未找到，但有些重跑耗时过长"});
+                           ? msg("none was found")
+                           : msg("none was found, but some reruns took too long"));
     const cause::Attempt* near = near_miss(found);
     if (near == nullptr) return text;
-    words.append(
-        text,
-        near->result == Result::avoids_fault
-            ? Bilingual{"With {change} it does not occur, but a fault then has no effect",
-                        "改用 {change} 后不再出现，但有故障因此没有生效"}
-        : near->outcome->report.reached_duration
-            ? Bilingual{"With {change} it does not occur, but the run reaches its time limit",
-                        "改用 {change} 后不再出现，但运行达到了时间上限"}
-            : Bilingual{"With {change} it does not occur, but records stay undelivered",
-                        "改用 {change} 后不再出现，但有消息没有送达"},
-        {{"change", change_text(tell, *near, true)}});
+    words.append(text,
+                 near->result == Result::avoids_fault
+                     ? msg("With {change} it does not occur, but a fault then has no effect")
+                 : near->outcome->report.reached_duration
+                     ? msg("With {change} it does not occur, but the run reaches its time limit")
+                     : msg("With {change} it does not occur, but records stay undelivered"),
+                 {{"change", change_text(tell, *near, true)}});
     if (!near->new_harms.empty())
-        words.append(text, {"That run has {harms}", "那次运行中：{harms}"},
-                     {{"harms", new_harms_text(*near, words)}});
+        words.append(text, msg("That run has {harms}"), {{"harms", new_harms_text(*near, words)}});
     return text;
 }
 
@@ -174,33 +164,30 @@ std::string fix_text(const Narrator& tell, const Analysis& found) {
     const cause::Attempt& best = attempts.front();
     const std::vector<cause::Setting> own = settings_of(best.changes);
     std::string text;
-    Bilingual pattern{"set {change}", "设置 {change}"};
-    if (!own.empty() && own.front().value == "null") pattern = {"use {change}", "{change}"};
-    pattern = unless_upgrade(best, pattern, {"upgrade to {change}", "升级到 {change}"});
-    if (own.empty()) pattern = {"see {change}", "见{change}"};
+    Translatable pattern = msg("set {change}");
+    if (!own.empty() && own.front().value == "null") pattern = msg("use {change}");
+    pattern = unless_upgrade(best, pattern, msg("upgrade to {change}"));
+    if (own.empty()) pattern = msg("see {change}");
     if (best.result == Result::reduces)
-        pattern = {"only in part: {change} brings it to {value}",
-                   "只能部分解决：改用 {change} 后为 {value}"};
+        pattern = msg("only in part: {change} brings it to {value}");
     words.append(
         text, pattern,
         {{"change", change_text(tell, best, true)},
          {"value", amount_text(found.harm, value_of(found.harm, *best.outcome).value_or(0))}});
     if (best.result == Result::prevents && found.harm.kind == cause::Harm::Kind::check &&
         !best.is_guaranteed)
-        words.append(text,
-                     {"That works here, but is no guarantee", "这在本次运行中有效，但不构成保证"});
+        words.append(text, msg("That works here, but is no guarantee"));
     append_caveats(best, words, text);
     if (const cause::Attempt* part = near_miss(found);
         part != nullptr && part != &best && part->result == Result::prevents &&
         std::ranges::all_of(settings_of(part->changes),
                             [&](const cause::Setting& one) { return contains(own, one); }))
         words.append(
-            text, {"{change} alone gives {harms}", "只改 {change} 会出现：{harms}"},
+            text, msg("{change} alone gives {harms}"),
             {{"change", change_text(tell, *part, false)}, {"harms", new_harms_text(*part, words)}});
     if (const cause::Attempt* other = alternative_to(best, attempts)) {
         words.append(text,
-                     unless_upgrade(*other, {"Or set {change}", "或者设置 {change}"},
-                                    {"Or upgrade to {change}", "或者升级到 {change}"}),
+                     unless_upgrade(*other, msg("Or set {change}"), msg("Or upgrade to {change}")),
                      {{"change", change_text(tell, *other, true)}});
         append_caveats(*other, words, text);
     }
@@ -244,18 +231,18 @@ void tell_removals(const Narrator& tell, const Analysis& found, Explanation& mad
         const std::string what =
             removal.setting ? removal.setting->target : tell.fault_text(removal.faults.front());
         RerunRow& row = made.reruns.emplace_back(
-            rerun_row(words.say({"without {what}", "去掉 {what}"}, {{"what", what}}),
-                      removal.options, found.harm, *removal.outcome, words));
+            rerun_row(words.say("without {what}", {{"what", what}}), removal.options, found.harm,
+                      *removal.outcome, words));
         row.is_brief = removal.setting || contains(found.causes.faults, removal.faults.front());
         if (!row.is_brief || removal.setting || !persists(found.harm, *removal.outcome)) continue;
-        row.note = words.say({"other faults cause it too", "其他故障也会导致"});
+        row.note = words.say("other faults cause it too");
         is_replaceable = true;
     }
     if (const cause::Causes& causes = found.causes; !causes.only_faults.empty()) {
-        made.reruns.push_back(rerun_row(
-            words.say(causes.faults.empty() ? Bilingual{"without the faults", "去掉所有故障"}
-                                            : Bilingual{"only the faults named", "只保留所列故障"}),
-            causes.only_faults, found.harm, *causes.with_only_faults, words));
+        made.reruns.push_back(
+            rerun_row(words.say(causes.faults.empty() ? msg("without the faults")
+                                                      : msg("only the faults named")),
+                      causes.only_faults, found.harm, *causes.with_only_faults, words));
         made.reruns.back().is_brief =
             causes.faults.empty() || is_replaceable || made.reruns.back().harm != found.harm.amount;
     }
@@ -278,12 +265,10 @@ std::string Narrator::settings_text(const std::vector<cause::Setting>& some,
     const auto target_of = [&](const cause::Setting& one) {
         // The same setting on the consumer would have no effect.
         if (one.scope == Scope::group)
-            return words.say({"the share group of {client}", "{client} 的共享组"},
-                             {{"client", one.target}});
-        if (one.scope >= Scope::broker) return words.say({"the cluster", "集群"});
-        return one.scope < Scope::topic
-                   ? one.target
-                   : words.say({"topic {name}", "主题 {name}"}, {{"name", one.target}});
+            return words.say("the share group of {client}", {{"client", one.target}});
+        if (one.scope >= Scope::broker) return words.say("the cluster");
+        return one.scope < Scope::topic ? one.target
+                                        : words.say("topic {name}", {{"name", one.target}});
     };
     std::vector<std::string> targets;
     for (const cause::Setting& one : some)
@@ -300,13 +285,13 @@ std::string Narrator::settings_text(const std::vector<cause::Setting>& some,
                 continue;
             }
             items.push_back(text == "null"
-                                ? words.say({"no {key}", "不设 {key}"}, {{"key", one.key}})
+                                ? words.say("no {key}", {{"key", one.key}})
                                 : one.key + "=" +
                                       text.substr(text.starts_with("org.apache.") && !with_targets
                                                       ? text.rfind('.') + 1
                                                       : 0));
         }
-        const std::string text = words.join(items, {", ", "、"});
+        const std::string text = words.join(items, words.say(", "));
         if (groups.empty() || groups.back().first != text) groups.emplace_back().first = text;
         groups.back().second.push_back(target);
     }
@@ -314,16 +299,17 @@ std::string Narrator::settings_text(const std::vector<cause::Setting>& some,
     parts.reserve(groups.size());
     for (const auto& [text, owners] : groups)
         parts.push_back(with_targets
-                            ? words.say({"{settings} on {targets}", "{settings}（{targets}）"},
+                            ? words.say("{settings} on {targets}",
                                         {{"settings", text}, {"targets", words.list(owners)}})
                             : text);
-    return words.join(parts, {with_targets ? ", and " : ", ", "，"});
+    return words.join(parts,
+                      words.say(with_targets ? msg(", and ") : msg("between clauses", ", ")));
 }
 
 void Narrator::tell_reruns(const Analysis& found, Explanation& made) const {
     made.fix = fix_text(*this, found);
     made.reruns.push_back(
-        rerun_row(words.say({"as written", "原样"}), {}, found.harm, found.lab->original(), words));
+        rerun_row(words.say("as written"), {}, found.harm, found.lab->original(), words));
     if (found.has_causes) tell_removals(*this, found, made);
     const std::vector<cause::Attempt>& attempts = found.fixes.attempts;
     for (const cause::Attempt& attempt : attempts) {
@@ -337,13 +323,11 @@ void Narrator::tell_reruns(const Analysis& found, Explanation& made) const {
                        &attempt == alternative_to(attempts.front(), attempts) ||
                        &attempt == near_miss(found);
         std::string text;
-        words.append(
-            text,
-            {"With {change}, {name} is {value}{note}", "改用 {change} 后，{name} 为 {value}{note}"},
-            {{"change", change_text(*this, attempt, true)},
-             {"name", found.harm.name},
-             {"value", row.harm_text},
-             {"note", words.aside(attempt.result > Result::reduces ? row.note : "")}});
+        words.append(text, msg("With {change}, {name} is {value}{note}"),
+                     {{"change", change_text(*this, attempt, true)},
+                      {"name", found.harm.name},
+                      {"value", row.harm_text},
+                      {"note", words.aside(attempt.result > Result::reduces ? row.note : "")}});
         if (attempt.result <= Result::reduces) append_caveats(attempt, words, text);
         made.prevention.push_back({.text = std::move(text)});
     }

@@ -2,7 +2,7 @@
 
 #include "core/base/assert.h"
 #include "sim/judge/view/program_account.h"
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 
 #include <algorithm>
 
@@ -31,18 +31,15 @@ Explanation explain_program(const Explainable& what, const std::string& language
                      .cause = account.cause};
     // The recording holds neither the command nor the output, because they may contain secrets.
     if (!account.fix.empty())
-        made.fix = say.fill(
-            "{} This was not tested. To test it, add --only trial.json to the same crash-test "
-            "command. That file and the program's output.txt were saved with this recording.",
-            "{}这没有经过验证。要验证它，请在同一条 crash-test 命令上加 --only "
-            "trial.json。这个文件和程序的 output.txt 与本录制保存在一起。",
-            account.fix);
-    made.summary = say.fill("{} Cause: {}", "{}原因：{}", made.headline, made.cause);
-    if (!made.fix.empty()) made.summary += say.fill(" Fix: {}", "修复：{}", made.fix);
+        made.fix =
+            say("{} This was not tested. To test it, add --only trial.json to the same crash-test "
+                "command. That file and the program's output.txt were saved with this recording.",
+                account.fix);
+    made.summary = say("{} Cause: {}", made.headline, made.cause);
+    if (!made.fix.empty()) made.summary += say(" Fix: {}", made.fix);
     made.account =
-        say.fill("{} in: {} stored once, {} repeated, {} lost, {} still in Kafka.",
-                 "输入 {} 条：{} 条保存一次，{} 条重复，{} 条丢失，{} 条仍在 Kafka 里。",
-                 account.total(), account.once, account.repeated, account.lost, account.waiting);
+        say("{} in: {} stored once, {} repeated, {} lost, {} still in Kafka.", account.total(),
+            account.once, account.repeated, account.lost, account.waiting);
     for (const ProgramAccount::Step& step : account.steps)
         if (!step.text.empty())
             made.story.push_back(

@@ -65,26 +65,21 @@ Sentence never_fired(const scenario::Fault& fault, const Triggers::Wanted& wante
     const auto* on = std::get_if<scenario::OnEvent>(&fault.trigger);
     if (on == nullptr)
         return {.text = words.say(
-                    Bilingual{"The run ended after {end}, before the time set for {fault}",
-                              "运行在 {end} 后结束，还没有到 {fault} 的时间"},
+                    "The run ended after {end}, before the time set for {fault}",
                     {{"fault", name},
                      {"end", scenario::to_string(core::Duration{what.report.virtual_time_ns})}})};
     const std::string& kind = on->event.written_kind;
     if (wanted.matches == 0 || !wanted.last)
         return {.text = words.say(
                     wanted.of_kind == 0
-                        ? Bilingual{"The trigger of {fault} waits for {kind}, which never occurred",
-                                    "{fault} 的触发条件是 {kind}，这种事件从未发生"}
-                        : Bilingual{"The trigger of {fault} waits for {kind}. Of {count} such "
-                                    "events, none had the required fields",
-                                    "{fault} 的触发条件是 {kind}。{count} "
-                                    "个这样的事件中，没有一个符合要求的字段"},
+                        ? msg("The trigger of {fault} waits for {kind}, which never occurred")
+                        : msg("The trigger of {fault} waits for {kind}. Of {count} such "
+                              "events, none had the required fields"),
                     {{"fault", name}, {"kind", kind}, {"count", std::to_string(wanted.of_kind)}})};
     return {.time = wanted.last->time,
             .text = words.say(
-                {"The trigger of {fault} waits for match number {wanted} of {kind}, but the number "
-                 "of matches was {count}",
-                 "{fault} 的触发条件是 {kind} 的第 {wanted} 次匹配，但只匹配了 {count} 次"},
+                "The trigger of {fault} waits for match number {wanted} of {kind}, but the number "
+                "of matches was {count}",
                 {{"fault", name},
                  {"kind", kind},
                  {"wanted", ordinals(on->nth)},
@@ -104,9 +99,8 @@ std::vector<Sentence> explain_vacuous_faults(const Explainable& what, const Word
         const std::string name = words.fault(row.fault) + words.aside(row.action);
         if (row.fired > 0) {
             sentences.push_back(
-                {.text = words.say({"When {fault} fired, it found no message, connection or "
-                                    "process to act on, or the cluster rejected it",
-                                    "{fault} 触发时没有可作用的报文、连接或进程，或者被集群拒绝了"},
+                {.text = words.say("When {fault} fired, it found no message, connection or "
+                                   "process to act on, or the cluster rejected it",
                                    {{"fault", name}})});
             continue;
         }

@@ -6,33 +6,24 @@
 #include "sim/scenario/transactions.h"
 #include "sim/tell/report/figure_text.h"
 
-#include <fmt/args.h>
 #include <algorithm>
 
 namespace brokerscope::sim::narrative {
 
-std::string Words::say(Bilingual pattern, const Arguments& arguments) const {
-    fmt::dynamic_format_arg_store<fmt::format_context> values;
-    for (const Argument& one : arguments) values.push_back(fmt::arg(one.name.c_str(), one.value));
-    return Speech(language).format(pattern, values);
-}
+std::string Words::sentence(std::string_view text) const { return std::string(text) + say("."); }
 
-std::string Words::sentence(std::string_view text) const {
-    return std::string(text) + say({".", "。"});
-}
-
-void Words::append(std::string& paragraph, Bilingual pattern, const Arguments& arguments) const {
-    paragraph += (paragraph.empty() ? "" : say({" ", ""})) + sentence(say(pattern, arguments));
+void Words::append(std::string& paragraph, Translatable pattern, const Arguments& arguments) const {
+    paragraph += (paragraph.empty() ? "" : say.space()) + sentence(say(pattern, arguments));
 }
 
 std::string Words::aside(std::string_view text) const {
-    return text.empty() ? std::string() : say({" ({text})", "（{text}）"}, {{"text", text}});
+    return text.empty() ? std::string() : say(" ({text})", {{"text", text}});
 }
 
-std::string Words::join(const std::vector<std::string>& items, Bilingual separator) const {
+std::string Words::join(const std::vector<std::string>& items, std::string_view separator) const {
     std::string text;
     for (const std::string& item : items) {
-        if (!text.empty()) text += say(separator);
+        if (!text.empty()) text += separator;
         // Chinese patterns put a space around Latin words, so two spaces can meet here.
         if (text.ends_with(' ') && item.starts_with(' ')) text.pop_back();
         text += item;
@@ -41,10 +32,9 @@ std::string Words::join(const std::vector<std::string>& items, Bilingual separat
 }
 
 std::string Words::list(const std::vector<std::string>& items) const {
-    if (items.empty()) return say({"none", "无"});
+    if (items.empty()) return say("none");
     if (items.size() == 1) return items.front();
-    return join({join({items.begin(), items.end() - 1}, Bilingual{", ", "、"}), items.back()},
-                Bilingual{" and ", " 和 "});
+    return join({join({items.begin(), items.end() - 1}, say(", ")), items.back()}, say(" and "));
 }
 
 std::string Words::partition(trace::Partition partition) const {
@@ -58,8 +48,7 @@ std::string Words::topic_partition(trace::Partition partition) const {
 std::string Words::broker(core::BrokerId broker) const {
     for (const scenario::Broker& known : scenario.cluster.brokers)
         if (known.node_id == broker) return known.id;
-    return broker == core::no_broker ? say({"none", "无"})
-                                     : "broker-" + std::to_string(broker.value);
+    return broker == core::no_broker ? say("none") : "broker-" + std::to_string(broker.value);
 }
 
 std::string Words::brokers(const trace::BrokerList& brokers) const {
@@ -72,8 +61,7 @@ std::string Words::offsets(const std::vector<core::Offset>& offsets) const {
     std::vector<std::string> items;
     items.reserve(offsets.size());
     for (const core::Offset offset : offsets) items.push_back(std::to_string(offset.value));
-    return say(items.size() == 1 ? Bilingual{"offset {offsets}", "偏移量 {offsets}"}
-                                 : Bilingual{"offsets {offsets}", "偏移量 {offsets}"},
+    return say(items.size() == 1 ? msg("offset {offsets}") : msg("offsets {offsets}"),
                {{"offsets", list(items)}});
 }
 
@@ -82,15 +70,13 @@ std::string Words::consumer(std::string_view scope) const {
         return one.consumer && one.consumer->group() == scope;
     });
     const bool is_client = !is_group && scenario.client(scope) != nullptr;
-    return is_client ? std::string(scope)
-                     : say({"group {group}", "组 {group}"}, {{"group", scope}});
+    return is_client ? std::string(scope) : say("group {group}", {{"group", scope}});
 }
 
 std::string Words::fault(std::int32_t number) const {
     const scenario::Fault* known = scenario.fault(number);
     const bool has_id = known != nullptr && !known->id.empty();
-    return say(has_id ? Bilingual{"fault {number} \"{id}\"", "故障 {number}“{id}”"}
-                      : Bilingual{"fault {number}", "故障 {number}"},
+    return say(has_id ? msg("fault {number} \"{id}\"") : msg("fault {number}"),
                {{"number", number}, {"id", has_id ? known->id : ""}});
 }
 

@@ -2,8 +2,8 @@
 // Turns the values of one run into text: names, lists, durations, settings and faults.
 
 #include "core/trace/events.h"
+#include "sim/language/speech.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/speech.h"
 
 #include <functional>
 #include <string>
@@ -13,33 +13,22 @@ namespace brokerscope::sim::narrative {
 
 namespace trace = core::trace;
 
-/// The value for `{name}` in a pattern.
-struct Argument {
-    Argument(std::string_view placeholder, std::string_view text)
-        : name(placeholder), value(text) {}
-    Argument(std::string_view placeholder, std::int64_t number)
-        : name(placeholder), value(std::to_string(number)) {}
-
-    std::string name;
-    std::string value;
-};
-using Arguments = std::vector<Argument>;
-
 struct Words {
     const trace::NameTable& names;
     const scenario::Scenario& scenario;
     std::string_view language;
+    Speech say{language};
 
-    std::string say(Bilingual pattern, const Arguments& arguments = {}) const;
     /// `text` with a final period.
     std::string sentence(std::string_view text) const;
     /// Appends a sentence to a paragraph.
-    void append(std::string& paragraph, Bilingual pattern, const Arguments& arguments = {}) const;
+    void append(std::string& paragraph, Translatable pattern,
+                const Arguments& arguments = {}) const;
     /// `text` in parentheses, to follow a word; empty if `text` is.
     std::string aside(std::string_view text) const;
     /// `a`, `a and b`, `a, b and c`.
     std::string list(const std::vector<std::string>& items) const;
-    std::string join(const std::vector<std::string>& items, Bilingual separator) const;
+    std::string join(const std::vector<std::string>& items, std::string_view separator) const;
 
     std::string name(trace::Name name) const { return std::string(names.text(name)); }
     std::string partition(trace::Partition partition) const;

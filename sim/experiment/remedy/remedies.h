@@ -4,7 +4,7 @@
 
 #include "sim/experiment/rerun/setting.h"
 #include "sim/experiment/rerun/symptom.h"
-#include "sim/scenario/bilingual.h"
+#include "sim/language/catalog.h"
 
 #include <functional>
 #include <span>
@@ -34,7 +34,7 @@ struct Remedy {
     std::string_view clues;
     /// The first one that is no requirement is the remedy. The others only make it valid.
     std::vector<Edit> edits;
-    Bilingual advice = {};  ///< what else the user must do or know
+    Translatable advice = {};  ///< what else the user must do or know
     /// It gives up a protection that other rows add, so it is only tried alone.
     bool is_tradeoff = false;
 };

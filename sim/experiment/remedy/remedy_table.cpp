@@ -152,14 +152,12 @@ std::vector<Remedy> durability() {
          reread | skipped | slow_read,
          "crash|power-loss|shutdown|wipe",
          {{at_least, broker, "offsets.topic.replication.factor", "3"}},
-         {"If __consumer_offsets exists, it must be reassigned.",
-          "若 __consumer_offsets 已存在，需要重新分配它的副本。"}},
+         msg("If __consumer_offsets exists, it must be reassigned.")},
         {"state-replication",
          undecided,
          "",
          {{at_least, broker, "transaction.state.log.replication.factor", "3"}},
-         {"If __transaction_state exists, it must be reassigned.",
-          "若 __transaction_state 已存在，需要重新分配它的副本。"}},
+         msg("If __transaction_state exists, it must be reassigned.")},
         {"state-min-isr",
          undecided,
          "",
@@ -168,11 +166,11 @@ std::vector<Remedy> durability() {
          erased,
          "power-loss",
          {{set, topic, "flush.messages", "1"}},
-         {"Kafka acknowledges a write once it is in the replicas' page caches, without fsync. This "
-          "change adds an fsync to every write, which costs much throughput. The usual protection "
-          "is replicas on separate power supplies.",
-          "Kafka 在数据进入各副本的页缓存后就确认，并不 fsync。此修改让每次写入都 "
-          "fsync，吞吐量会大幅下降。通常的做法是让副本使用互相独立的电源。"}},
+         msg("Kafka acknowledges a write once it is in the replicas' page caches, without fsync. "
+             "This "
+             "change adds an fsync to every write, which costs much throughput. The usual "
+             "protection "
+             "is replicas on separate power supplies.")},
         {"three-controllers",
          delayed,
          "no-controller",
@@ -204,8 +202,8 @@ std::vector<Remedy> producing() {
          {{require, application, "send.*.key", ""},
           {set, application, "send.*.key", "$"},
           {replace, producer, "partitioner.class", "null"}},
-         {"Records with the same key keep their order, so use the ID of what must stay in order.",
-          "相同键的消息保持顺序，因此应以需要保序的对象的 ID 作为键。"}},
+         msg("Records with the same key keep their order, so use the ID of what must stay in "
+             "order.")},
         {"use-keys", reordered, "", {{set, producer, "partitioner.ignore.keys", "false"}}},
         {"default-partitioner", reordered, "", {{replace, producer, "partitioner.class", "null"}}},
         {"java-partitioner",
@@ -234,13 +232,13 @@ std::vector<Remedy> resending() {
          any,
          "sent-again",
          {{require, application, on_failure, "resend"}, {set, application, on_failure, "alarm"}},
-         {"A failed record may then stay unwritten.", "此后发送失败的消息可能不会写入。"},
+         msg("A failed record may then stay unwritten."),
          true},
         {"no-resend-on-restart",
          any,
          "sent-after-restart",
          {{replace, application, on_restart, "next"}},
-         {"A crash can then drop records instead.", "此后宕机可能导致消息丢失。"},
+         msg("A crash can then drop records instead."),
          true},
         {"read-committed",
          any,
@@ -281,8 +279,7 @@ std::vector<Remedy> consuming() {
          {{require, application, "profile", "librdkafka-1.8|librdkafka-2.0"},
           {require, consumer, "enable.auto.commit", "true"},
           {set, consumer, "enable.auto.offset.store", "false"}},
-         {"The application must then store each offset after it has processed the record.",
-          "此后应用须在处理完每条消息后自行保存 offset。"}},
+         msg("The application must then store each offset after it has processed the record.")},
         {"rescan",
          skipped,
          "",
@@ -299,10 +296,8 @@ std::vector<Remedy> consuming() {
          {has_offsets,
           {require, application, commit_when, "after|before|stored"},
           {set, application, "process.commit.epoch", "true"}},
-         {"In Java, commit ConsumerRecords.nextOffsets(), or pass leaderEpoch() to "
-          "OffsetAndMetadata.",
-          "在 Java 中，可提交 ConsumerRecords.nextOffsets()，或把 leaderEpoch() 传给 "
-          "OffsetAndMetadata。"}},
+         msg("In Java, commit ConsumerRecords.nextOffsets(), or pass leaderEpoch() to "
+             "OffsetAndMetadata.")},
         {"commit-on-revoke",
          reread,
          "",
@@ -362,8 +357,7 @@ std::vector<Remedy> processing() {
           {require, application, "process.emit", ""},
           {require, application, "process.sink", ""},
           {set, application, "process.sink", "{sqlite: effects, inbox: insert-first}"}},
-         {"An inbox is a deduplication table in the side effect's own database.",
-          "inbox 是业务效果所在数据库中的一张去重表。"}},
+         msg("An inbox is a deduplication table in the side effect's own database.")},
     };
 }
 
@@ -468,8 +462,7 @@ std::vector<Remedy> failover() {
 }
 
 std::vector<Remedy> tradeoffs() {
-    constexpr Bilingual risk{"Acknowledged records can then be lost.",
-                             "此后已确认的消息可能丢失。"};
+    constexpr Translatable risk = msg("Acknowledged records can then be lost.");
     return {
         {"min-isr-1",
          delayed,
@@ -487,14 +480,13 @@ std::vector<Remedy> tradeoffs() {
          any,
          "retention-time|retention-size",
          {{set, topic, "cleanup.policy", "compact"}},
-         {"Compaction keeps only the last record of each key.",
-          "日志压缩只保留每个键的最后一条消息。"},
+         msg("Compaction keeps only the last record of each key."),
          true},
         {"skip-errors",
          slow_read | stopped,
          "processing-failed",
          {{replace, application, on_error, "skip"}},
-         {"A dead-letter topic would keep the record.", "死信主题可以保留这条消息。"},
+         msg("A dead-letter topic would keep the record."),
          true},
     };
 }

@@ -2,7 +2,7 @@
 
 #include "core/base/printable.h"
 #include "sim/experiment/sweep/search_coverage.h"
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 #include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
@@ -74,7 +74,7 @@ std::string search_html(const ScenarioTally& tally, std::size_t number, const Sp
     const CoverageTable table = coverage_table(tally.coverage.tried, say.language());
     text += fmt::format("<p>{}</p>\n", table.note) + table_html(table, number, replays);
     if (replays.empty()) return text;
-    text += fmt::format("<h2>{}</h2>\n<ul>\n", say("Replay a failure", "重现失败"));
+    text += fmt::format("<h2>{}</h2>\n<ul>\n", say("Replay a failure"));
     for (const std::uint64_t seed : replays)
         text += fmt::format(R"(<li id="seed-{}-{}"><code>{}</code></li>)", number, seed,
                             page_text(tally.replay_of(seed))) +
@@ -86,13 +86,12 @@ std::string search_html(const ScenarioTally& tally, std::size_t number, const Sp
 
 std::string to_html(const Tally& tally, std::string_view language) {
     const Speech say(language);
-    std::string text =
-        fmt::format(R"(<!DOCTYPE html>
+    std::string text = fmt::format(R"(<!DOCTYPE html>
 <html lang="{}"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{}</title><style>{}</style></head><body>
 )",
-                    say("en", "zh"), say("Fault search", "故障搜索"), coverage_style);
+                                   say.language(), say("Fault search"), coverage_style);
     for (std::size_t i = 0; i < tally.scenarios.size(); ++i)
         if (!tally.scenarios[i].search.models.empty())
             text += search_html(tally.scenarios[i], i + 1, say);

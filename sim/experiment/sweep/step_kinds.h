@@ -2,6 +2,8 @@
 // The kinds of protocol step, by which a fault search sums up where its faults hit. A result file
 // has only the names of steps, so this table has them too.
 
+#include "sim/language/catalog.h"
+
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -9,8 +11,7 @@
 namespace brokerscope::sim {
 
 struct KindOfStep {
-    std::string_view english;
-    std::string_view chinese;
+    Translatable name;
     std::string_view steps;  ///< separated by spaces
 
     constexpr bool has(std::string_view step) const {
@@ -24,24 +25,28 @@ struct KindOfStep {
 };
 
 inline constexpr auto kinds_of_step = std::to_array<KindOfStep>({
-    {"application", "应用",
+    {msg("a kind of protocol step", "application"),
      "row-written buffered-not-sent processing effect-done call-made record-parked send-failed"},
-    {"produce", "生产", "produce-in-flight response-in-flight acknowledged retrying"},
-    {"replication", "复制",
+    {msg("a kind of protocol step", "produce"),
+     "produce-in-flight response-in-flight acknowledged retrying"},
+    {msg("a kind of protocol step", "replication"),
      "appended-not-replicated replication-in-flight appended-by-follower "
      "acknowledged-not-replicated acknowledged-on-leader-only"},
-    {"fetch", "拉取", "fetch-in-flight polled-not-processed"},
-    {"commit", "提交",
+    {msg("a kind of protocol step", "fetch"), "fetch-in-flight polled-not-processed"},
+    {msg("a kind of protocol step", "commit"),
      "processed-not-committed commit-in-flight commit-response-in-flight commit-confirmed"},
-    {"early commit", "提前提交", "committing-not-processed committed-not-processed"},
-    {"rebalance", "再均衡", "rebalance assigned-not-committed partition-revoked"},
-    {"transaction", "事务",
+    {msg("a kind of protocol step", "early commit"),
+     "committing-not-processed committed-not-processed"},
+    {msg("a kind of protocol step", "rebalance"),
+     "rebalance assigned-not-committed partition-revoked"},
+    {msg("a kind of protocol step", "transaction"),
      "transaction-begun transaction-open transaction-request-in-flight offsets-added "
      "transaction-ending end-in-flight decided-without-markers marker-in-flight "
      "end-response-in-flight transaction-ended"},
-    {"recovery", "恢复", "isr-shrunk leader-elected log-recovered log-truncated isr-restored"},
-    {"other messages", "其他消息", "metadata-in-flight request-in-flight"},
-    {"idle", "空闲", "heartbeat"},
+    {msg("a kind of protocol step", "recovery"),
+     "isr-shrunk leader-elected log-recovered log-truncated isr-restored"},
+    {msg("a kind of protocol step", "other messages"), "metadata-in-flight request-in-flight"},
+    {msg("a kind of protocol step", "idle"), "heartbeat"},
 });
 
 }  // namespace brokerscope::sim

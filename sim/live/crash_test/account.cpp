@@ -108,43 +108,34 @@ ProgramAccount::Step step_of(const Happening& one, const std::string& name, cons
         return ProgramAccount::Step{kind, core::Instant{one.time_ns},
                                     one.kind == Kind::commit ? one.to : -1, std::string(text)};
     };
-    const std::array fates{std::string_view(), say(", which fails", "，失败了"),
-                           say(", and gets no response", "，没有收到响应"),
-                           say(", but it never arrives", "，但没有到达")};
+    const std::array fates{std::string(), say(", which fails"), say(", and gets no response"),
+                           say(", but it never arrives")};
     switch (one.kind) {
         case Kind::start: return step(Shown::start, "");
-        case Kind::end: return step(Shown::end, say.fill("The program {}", "程序{}", one.text));
-        case Kind::fault: return step(Shown::fault, say.fill("Fault: {}", "故障：{}", one.text));
-        case Kind::join: return step(Shown::other, say("It rejoins its group", "它重新加入组"));
-        case Kind::position:
-            return step(Shown::other,
-                        say.fill("It starts at offset {}", "它从偏移量 {} 开始读", one.from));
+        case Kind::end: return step(Shown::end, say("The program {}", one.text));
+        case Kind::fault: return step(Shown::fault, say("Fault: {}", one.text));
+        case Kind::join: return step(Shown::other, say("It rejoins its group"));
+        case Kind::position: return step(Shown::other, say("It starts at offset {}", one.from));
         case Kind::fetch:
-            return step(Shown::fetch, say.fill("It fetches offsets {} to {}",
-                                               "它拉取偏移量 {} 到 {}", one.from, one.to - 1));
+            return step(Shown::fetch, say("It fetches offsets {} to {}", one.from, one.to - 1));
         case Kind::send:
-            return step(Shown::other, say.fill("It sends {} to {}{}", "它把 {} 发往 {}{}", name,
-                                               one.text, fates[std::to_underlying(one.fate)]));
+            return step(Shown::other, say("It sends {} to {}{}", name, one.text,
+                                          fates[std::to_underlying(one.fate)]));
         case Kind::offsets_in_transaction:
-            return step(Shown::other,
-                        say("It adds its offsets to a transaction", "它把偏移量加入事务"));
-        case Kind::commit:
-            return step(Shown::commit, say.fill("It commits offset {}", "它提交偏移量 {}", one.to));
+            return step(Shown::other, say("It adds its offsets to a transaction"));
+        case Kind::commit: return step(Shown::commit, say("It commits offset {}", one.to));
         case Kind::deduplicated:
-            return step(Shown::other, say("The broker drops a batch as a duplicate",
-                                          "Broker 把一个批次当作重复丢弃"));
+            return step(Shown::other, say("The broker drops a batch as a duplicate"));
     }
     UNREACHABLE("a happening without words");
 }
 
 std::string headline_of(const TrialResult& trial, const Speech& say) {
     if (!trial.record || (trial.is_stall() && !trial.is_stall_with_loss()))
-        return say.fill("The trial failed: {}.", "试验失败：{}。",
-                        describe_harm(trial, say).front());
+        return say("The trial failed: {}.", describe_harm(trial, say).front());
     const std::string name = shortened(trial.record->name);
-    return trial.record->is_lost
-               ? say.fill("{} was never stored.", "{} 从未被保存。", name)
-               : say.fill("{} was stored more than once.", "{} 被保存了不止一次。", name);
+    return trial.record->is_lost ? say("{} was never stored.", name)
+                                 : say("{} was stored more than once.", name);
 }
 
 }  // namespace

@@ -1,8 +1,8 @@
 #pragma once
 // What a search has not tested, in the user's language.
 
+#include "sim/language/speech.h"
 #include "sim/live/crash_test/search.h"
-#include "sim/scenario/speech.h"
 
 #include <string>
 #include <vector>

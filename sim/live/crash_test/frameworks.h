@@ -2,8 +2,8 @@
 // Fixes in the terms of the framework that a program uses. docs/guides/crash-test.md has the
 // sources.
 
+#include "sim/language/speech.h"
 #include "sim/live/crash_test/outcome.h"
-#include "sim/scenario/speech.h"
 
 #include <cstdint>
 #include <string>

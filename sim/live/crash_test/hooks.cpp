@@ -30,7 +30,7 @@ Hooks::Hook& Hooks::start(const std::string& option, const std::string& script,
     if (auto process = ProcessTree::start(launch))
         hook.process = *std::move(process);
     else
-        fail(hook, say_.fill("cannot start: {}", "无法启动：{}", process.error()));
+        fail(hook, say_("cannot start: {}", process.error()));
     return hook;
 }
 
@@ -41,8 +41,7 @@ void Hooks::fail(const Hook& hook, const std::string& how) {
     if (hook.option == "drive")
         failure_->message += say_(
             "\nThe driver must retry each request until it is accepted, because faults restart the "
-            "program.",
-            "\n故障会重启程序，所以 --drive 必须重试每个请求，直到它被接受。");
+            "program.");
 }
 
 void Hooks::check_exit(const Hook& hook) {
@@ -59,8 +58,7 @@ void Hooks::run(const std::string& option, const std::string& script, bool may_c
         if (may_cancel) supervise();
         if ((!serve_() || failure_) && may_cancel) return hook.process.reset();
         if (clock_now() < until) continue;
-        fail(hook, say_.fill("did not end within {} s (--start-timeout)",
-                             "{} 秒内没有结束（--start-timeout）", limit));
+        fail(hook, say_("did not end within {} s (--start-timeout)", limit));
         return hook.process.reset();
     }
     check_exit(hook);
@@ -108,11 +106,9 @@ void Hooks::supervise() {
 
 void Hooks::time_out(Seconds limit) {
     if (is_driving())
-        fail(hooks_.at("drive"),
-             say_.fill("did not end within {} s (--budget)", "{} 秒内没有结束（--budget）", limit));
+        fail(hooks_.at("drive"), say_("did not end within {} s (--budget)", limit));
     else if (hooks_.contains("ready"))
-        fail(hooks_.at("ready"), say_.fill("did not succeed within {} s (--start-timeout)",
-                                           "{} 秒内没有成功（--start-timeout）", limit));
+        fail(hooks_.at("ready"), say_("did not succeed within {} s (--start-timeout)", limit));
 }
 
 void Hooks::stop_driver() {

@@ -1,8 +1,8 @@
 #pragma once
 // The user's commands around one trial. No fault hits them, and their failure is never a finding.
 
+#include "sim/language/speech.h"
 #include "sim/live/crash_test/workspace.h"
-#include "sim/scenario/speech.h"
 
 #include <functional>
 #include <map>

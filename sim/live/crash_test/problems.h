@@ -1,8 +1,8 @@
 #pragma once
 // Why a program cannot be tested, and what to do about it, in the user's language.
 
+#include "sim/language/speech.h"
 #include "sim/live/crash_test/search.h"
-#include "sim/scenario/speech.h"
 
 #include <string>
 

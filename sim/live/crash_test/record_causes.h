@@ -2,8 +2,8 @@
 // The cause of a loss, a duplicate or a stall, from the history of its record. The kind of the
 // fault plays no part, and no fix asks for what the program was seen to do already.
 
+#include "sim/language/speech.h"
 #include "sim/live/crash_test/diagnosis.h"
-#include "sim/scenario/speech.h"
 
 #include <optional>
 

@@ -70,10 +70,9 @@ public:
     std::expected<Reference, Problem> find() {
         if (plan_.mirrors_project && !is_small_folder(spec_.project))
             return std::unexpected(
-                Problem{say_.fill("{} has too many files to copy for each trial. Give the program "
-                                  "a folder with --cwd.",
-                                  "{} 里文件太多，无法为每个试验复制。请用 --cwd 给程序指定目录。",
-                                  core::printable(spec_.project))});
+                Problem{say_("{} has too many files to copy for each trial. Give the program "
+                             "a folder with --cwd.",
+                             core::printable(spec_.project))});
         do {
             if (!run_twice()) return std::unexpected(Problem{});
         } while (adapt());
@@ -175,13 +174,10 @@ private:
             std::ranges::any_of(runs_, &CalmRun::has_worked))
             problem.message += say_(
                 "\nAnother run did work, so the runs may share state or a port. See --setup, "
-                "{trial} and {port:NAME}.",
-                "\n另一次运行成功了，所以它们可能共用了状态或端口。参见 --setup、{trial} 和 "
-                "{port:NAME}。");
+                "{{trial}} and {{port:NAME}}.");
         if (!output_in_empty_folder_.empty() && output_in_empty_folder_ != run.output)
-            problem.message += say_.fill(
+            problem.message += say_(
                 "\nIt ran in a copy of the current folder, because in an empty one it printed:\n{}",
-                "\n它在当前目录的副本里运行，因为在空目录里它输出了：\n{}",
                 quoted_output(output_in_empty_folder_));
         return problem;
     }
@@ -217,12 +213,11 @@ private:
         };
         if (check.is_topic() && std::ranges::none_of(check.topics(), is_written))
             return std::unexpected(
-                say_.fill("the program does not write to {}; name one of its results",
-                          "程序没有写入 {}；请指定它的结果", name));
+                say_("the program does not write to {}; name one of its results", name));
         if (count && items->size() != *count)
-            return std::unexpected(say_.fill(
-                "without any fault, {} has {} items instead of {} (--count)",
-                "没有故障时，{} 有 {} 项，而不是 {} 项（--count）", name, items->size(), *count));
+            return std::unexpected(
+                say_("without any fault, {} has {} items instead of {} (--count)", name,
+                     items->size(), *count));
         result.items = *std::move(items);
         result.preexisting =
             result.items.size() - compare(check, result.items, leftovers).missing.size();
@@ -252,11 +247,9 @@ private:
         const std::vector<std::size_t>& counts = options_.counts;
         if (counts.size() > 1 && counts.size() != checks.size())
             return std::unexpected(
-                say_.fill("--count is given {} times for {} results. Give it once for all, or once "
-                          "for each: first those of --at-least-once, then of --exactly-once.",
-                          "--count 给了 {} 次，而结果有 {} 个。请只给一次，或者为每个结果各给一次："
-                          "先是 --at-least-once 的，再是 --exactly-once 的。",
-                          counts.size(), checks.size()));
+                say_("--count is given {} times for {} results. Give it once for all, or once "
+                     "for each: first those of --at-least-once, then of --exactly-once.",
+                     counts.size(), checks.size()));
         for (const ResultCheck& check : checks) {
             auto result = agreed_result(
                 check, counts.empty() ? std::nullopt
@@ -266,11 +259,9 @@ private:
         }
         for (const auto& [name, address] : spec_.proxies)
             if (std::ranges::count(first.steps, name, &Step::proxy) == 0)
-                return std::unexpected(say_.fill(
+                return std::unexpected(say_(
                     "the program sends nothing through --proxy {0} while it works, so no fault "
                     "could hit that. Give it the address {{proxy:{0}}}.",
-                    "程序工作时没有通过 --proxy {0} 发送任何内容，所以故障无法作用于它。请把地址 "
-                    "{{proxy:{0}}} 交给程序。",
                     name));
         return results;
     }

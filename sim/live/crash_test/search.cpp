@@ -92,9 +92,8 @@ public:
             if (finished->outcome.ending >= Ending::hook_failed) {
                 Problem problem = problem_of(finished->outcome, "", spec_);
                 if (!faults.empty())
-                    problem.message += Speech(spec_.language)
-                                           .fill("\nThis was in the trial {}.",
-                                                 "\n这发生在试验 {} 中。", name_of(faults));
+                    problem.message +=
+                        Speech(spec_.language)(msg("\nThis was in the trial {}."), name_of(faults));
                 return std::unexpected(problem);
             }
             take(finished->tag, judge_trial(*finished, faults, reference_, spec_),
@@ -396,8 +395,7 @@ std::expected<SearchResult, Problem> search_in(
     if (!reference) return std::unexpected(reference.error());
     if (options.only && options.only->front().parts > 0 && spec.inputs.empty())
         return std::unexpected(Problem{std::string(Speech(spec.language)(
-            "this trial writes the input in parts, so it needs --input or --records",
-            "这个试验要分批写入输入，所以需要 --input 或 --records"))});
+            msg("this trial writes the input in parts, so it needs --input or --records")))});
     spec.has_default_checks = spec.checks.empty();
     spec.checks.clear();
     for (const ReferenceResult& result : reference->results) spec.checks.push_back(result.check);

@@ -7,6 +7,7 @@
 // Every request passes through here on its way from the socket to the cluster, so a fault can hold
 // it back, or hit the process at exactly that moment.
 
+#include "sim/language/speech.h"
 #include "sim/live/crash_test/hooks.h"
 #include "sim/live/crash_test/outcome.h"
 #include "sim/live/crash_test/quiet_clock.h"
@@ -14,7 +15,6 @@
 #include "sim/live/serve/group_watch.h"
 #include "sim/live/serve/server.h"
 #include "sim/platform/processes.h"
-#include "sim/scenario/speech.h"
 #include "sim/tell/report/report_text.h"
 
 #include <nlohmann/json_fwd.hpp>

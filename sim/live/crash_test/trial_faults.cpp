@@ -180,7 +180,7 @@ void Trial::outage(const Fault& fault) {
     wait_until([] { return false; }, spec_.outage);
     outage_.reset();
     if (!std::exchange(rejected_senders_, {}).empty()) act({{"do", {{"heal", "all"}}}});
-    if (target_) note(*target_->instance, std::string(say_("the outage ends", "中断结束")));
+    if (target_) note(*target_->instance, say_("the outage ends"));
 }
 
 /// Sender by sender, so that the hooks are spared.
@@ -286,7 +286,7 @@ void Trial::pause(Instance& instance) {
     }
     instance.life.is_paused = false;
     signal(instance.life.process, Signal::resume);
-    note(instance, std::string(say_("continues", "继续运行")));
+    note(instance, say_("continues"));
     if (has_joined) awaits_rejoin_until_ = clock_now() + next_heartbeat_max;
 }
 

@@ -53,7 +53,7 @@ void Trial::start(Instance& instance) {
     if (!process) return end_early(Ending::cannot_start, process.error());
     instance.life.process = *std::move(process);
     instance.life.number = ++lives_;
-    note(instance, std::string(say_("starts", "启动")));
+    note(instance, say_("starts"));
     remember(instance, Happening::Kind::start);
     clock_.restart();
 }
@@ -101,8 +101,8 @@ void Trial::on_exit(Instance& instance, ExitStatus status) {
 void Trial::kill(Instance& instance) {
     if (!instance.life.process) return;
     instance.life.process.reset();
-    note(instance, std::string(say_("is killed", "被杀死")));
-    remember(instance, Happening::Kind::end, std::string(say_("is killed", "被杀死")));
+    note(instance, say_("is killed"));
+    remember(instance, Happening::Kind::end, say_("is killed"));
     std::set<std::string> nodes;
     for (const auto& [number, link] : links_)
         if (link.owner == &instance) nodes.insert(server_.run().guests()->name_at(number));

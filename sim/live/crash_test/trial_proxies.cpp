@@ -89,8 +89,8 @@ void Trial::on_proxy_data(ProxyLink& link, const RelayInput& input) {
                        .connection = input.connection,
                        .happenings = link.send.value_or(SIZE_MAX),
                        .happenings_end = link.send ? *link.send + 1 : SIZE_MAX};
-        note(instance, say_.fill("request {} to {}{}", "发往 {1} 的第 {0} 个请求{2}",
-                                 step_counts_[step], input.proxy, excerpt_of(input.bytes)));
+        note(instance,
+             say_("request {} to {}{}", step_counts_[step], input.proxy, excerpt_of(input.bytes)));
     }
     link.is_held |= follows_target(instance);
     if (link.is_held && link.send) held_sends_.push_back(*link.send);

@@ -35,15 +35,13 @@ std::string text_of(const ClientRequest& request, const Speech& say) {
         const std::string name = core::printable(core::to_string(partition));
         text += shown++ == 0 ? " " : ", ";
         if (request.api == ApiKey::produce)
-            text += say.fill("{} to {}", "{} 条到 {}", number, name);
+            text += say("{} to {}", number, name);
         else if (core::api_of(request.api).is_for_share_groups())
-            text += number < 0 ? name
-                               : say.fill("{}, acknowledging up to offset {}",
-                                          "{}，确认到偏移量 {}", name, number);
+            text += number < 0 ? name : say("{}, acknowledging up to offset {}", name, number);
         else if (request.api == ApiKey::fetch)
-            text += say.fill("{} from offset {}", "{} 从偏移量 {} 起", name, number);
+            text += say("{} from offset {}", name, number);
         else
-            text += say.fill("{} at offset {}", "{} 的偏移量 {}", name, number);
+            text += say("{} at offset {}", name, number);
     }
     return text;
 }

@@ -46,14 +46,12 @@ void Trial::run_query(const ResultCheck& check) {
     const bool has_failed = status != 0 && !(status == 1 && errors.empty());
     if (has_failed && outcome_.ending == Ending::caught_up) {
         outcome_.ending = Ending::query_failed;
-        outcome_.detail = fmt::format(
-            "{}: {}", core::printable(check.what),
-            !query ? query.error()
-            : status == not_ended
-                ? say_.fill("it did not end within {} s", "{} 秒内没有结束", query_limit)
-            : !errors.empty()
-                ? errors.back()
-                : std::string(say_("it failed without a message", "失败了，但没有错误信息")));
+        outcome_.detail =
+            fmt::format("{}: {}", core::printable(check.what),
+                        !query                ? query.error()
+                        : status == not_ended ? say_("it did not end within {} s", query_limit)
+                        : !errors.empty()     ? errors.back()
+                                              : say_("it failed without a message"));
     }
     std::error_code ignored;
     for (const std::string& path : {launch.output, launch.errors})
@@ -99,9 +97,8 @@ void Trial::read_topics() {
         };
         if (field.empty() || records.empty() || std::ranges::any_of(records, has_field)) continue;
         outcome_.ending = Ending::query_failed;
-        outcome_.detail = say_.fill("{}: no record has this field. The first is {:.200}",
-                                    "{}：没有一条消息有这个字段。第一条是 {:.200}",
-                                    core::printable(check.what), items.front());
+        outcome_.detail = say_("{}: no record has this field. The first is {:.200}",
+                               core::printable(check.what), items.front());
     }
     for (const std::string& topic : unchecked)
         outcome_.unchecked_records[topic] = records_of(topic).size();

@@ -1,8 +1,8 @@
 #pragma once
 // Faults and failures, in the user's language.
 
+#include "sim/language/speech.h"
 #include "sim/live/crash_test/search.h"
-#include "sim/scenario/speech.h"
 #include "sim/tell/report/report_text.h"
 
 #include <span>

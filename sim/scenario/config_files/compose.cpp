@@ -146,9 +146,8 @@ bool read_compose(Reading& reading, const YamlNode& root) {
                          supported_kinds());
     if (!others.empty())
         reading.assume(
-            fmt::format("These services are not brokers, and their variables are not read: {}.",
-                        fmt::join(others, ", ")),
-            fmt::format("以下服务不是 broker，未读取其变量：{}。", fmt::join(others, "、")));
+            translations("These services are not brokers, and their variables are not read: {}.",
+                         fmt::format("{}", fmt::join(others, ", "))));
     return true;
 }
 

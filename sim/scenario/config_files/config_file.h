@@ -6,6 +6,7 @@
 // are returned, so no caller can print one.
 
 #include "core/config/config_table.h"
+#include "sim/language/speech.h"
 
 #include <cstdint>
 #include <expected>
@@ -108,13 +109,7 @@ struct Client {
     bool is_guess = false;  ///< nothing shows which library reads the settings
 };
 
-/// A sentence for people, in English and Chinese.
-struct Sentence {
-    std::string en;
-    std::string zh;
-
-    bool operator==(const Sentence&) const = default;
-};
+using scenario::Text;
 
 /// A `${…}` in the value of a setting.
 struct Placeholder {
@@ -129,7 +124,7 @@ struct Placeholder {
 struct Unknown {
     std::string key;  ///< by which the user can accept it
     Origin origin;
-    Sentence why;
+    Text why;
     std::string topic;          ///< if it concerns only that one
     bool is_unmodeled = false;  ///< its value is known, so a startup log would not help
     std::string entry = {};     ///< of the audit file, which answers it; empty: it can be accepted
@@ -170,11 +165,11 @@ struct ConfigFile {
     /// topics.
     std::vector<std::string> not_modeled;
     std::vector<Placeholder> placeholders;
-    std::vector<Sentence> assumptions;
+    std::vector<Text> assumptions;
     std::vector<Unknown> unknowns;
-    std::vector<Sentence> warnings;
+    std::vector<Text> warnings;
     /// How the framework itself can drop a record, whatever Kafka does.
-    std::optional<Sentence> skips_records;
+    std::optional<Text> skips_records;
     /// The versions of Kafka that the file states for its brokers, such as `3.9.1`, `3.9` or `3`.
     Settings versions;
     std::int32_t controllers = 0;  ///< the voters of the quorum; 0 if the file does not say

@@ -144,8 +144,7 @@ void read_topic_command(Reading& reading, std::string_view command, const Entry&
         else if (!is_one_of(option.key, {"--create", "--topic", "--if-not-exists", "--zookeeper",
                                          "--bootstrap-server", "--command-config"}))
             reading.unknown(option.key, option,
-                            {fmt::format("the option {} of kafka-topics is not read", option.key),
-                             fmt::format("未读取 kafka-topics 的选项 {}", option.key)});
+                            translations("the option {} of kafka-topics is not read", option.key));
     }
     reading.topic.clear();
     reading.file.topics.push_back(std::move(topic));
@@ -181,9 +180,8 @@ Settings read_variables(Reading& reading, const Container& service) {
             reading.ignore(entry);
             if (known == nullptr || !known->modelled) continue;
             const std::string_view prefix = reading.file.notation.prefix;
-            reading.warn(fmt::format("{} has no effect, because this image reads {}* variables.",
-                                     entry.key, prefix),
-                         fmt::format("{} 不起作用：该镜像读取的是 {}* 变量。", entry.key, prefix));
+            reading.warn(translations("{} has no effect, because this image reads {}* variables.",
+                                      entry.key, prefix));
         }
     }
     return settings;
@@ -210,20 +208,17 @@ void read_broker_service(Reading& reading, const Container& service) {
         if (!has_stock_file || !service.missing.empty() || find_setting(settings, name) != nullptr)
             continue;
         settings.push_back({name, "1", {reading.file.path}});
-        reading.assume(name + " is 1, the default of this image.", name + " 取该镜像的默认值 1。");
+        reading.assume(translations("{} is 1, the default of this image.", name));
     }
     if (!has_stock_file &&
         !contains_any(service.image, {"apache/", "confluentinc/cp-", "strimzi/"})) {
         reading.file.has_custom_image = true;
-        reading.assume("The brokers' image has Kafka's defaults.",
-                       "假设 broker 的镜像使用 Kafka 的默认值。");
+        reading.assume(translations("The brokers' image has Kafka's defaults."));
     }
     for (const Entry& source : service.missing)
-        reading.unknown(
-            source.key, source,
-            {fmt::format("{} also takes settings from {}, which was not found", service.name,
-                         source.value),
-             fmt::format("{} 还从 {} 读取配置，但没有找到它", service.name, source.value)});
+        reading.unknown(source.key, source,
+                        translations("{} also takes settings from {}, which was not found",
+                                     service.name, source.value));
     std::int32_t count = 1;
     if (service.replicas)
         if (const auto replicas = reading.take_count("replicas", *service.replicas, 1000))

@@ -176,9 +176,8 @@ bool read_kafka_properties(Reading& reading, const Entries& entries) {
         wants_librdkafka || (!counts.java && (counts.librdkafka ||
                                               contains_any(name, {"rdkafka", "kcat", "kafkacat"})));
     if (!is_librdkafka && !counts.java)
-        reading.assume(
-            "The client is the Java client. librdkafka has the same keys, but other defaults.",
-            "按 Java 客户端读取。librdkafka 的配置项同名，但默认值不同。");
+        reading.assume(translations(
+            "The client is the Java client. librdkafka has the same keys, but other defaults."));
     const FileKind detected = client_kind(counts, name);
     read_client(
         reading, entries, wants_librdkafka ? detected : reading.options.kind.value_or(detected),

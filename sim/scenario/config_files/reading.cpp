@@ -106,10 +106,8 @@ Reading::Reading(const Document& document, const ReadOptions& read_options)
     if (document.error) fail(document.error->line, document.error->message);
     if (document.syntax == Document::Syntax::yaml) file.notation.separator = ": ";
     if (document.tab_width > 0)
-        assume(
-            fmt::format("A tab counts as {} spaces. YAML does not allow tabs as indentation.",
-                        document.tab_width),
-            fmt::format("一个制表符按 {} 个空格计。YAML 不允许用制表符缩进。", document.tab_width));
+        assume(translations("A tab counts as {} spaces. YAML does not allow tabs as indentation.",
+                            document.tab_width));
 }
 
 Origin Reading::origin_of(const Entry& entry) const {
@@ -121,14 +119,13 @@ Block Reading::block_at(const Entry& entry, std::string section, std::string pre
     return {origin_of(entry).file, entry.line, std::move(section), std::move(prefix)};
 }
 
-void Reading::unknown(std::string key, const Entry& at, Sentence why) {
+void Reading::unknown(std::string key, const Entry& at, Text why) {
     file.unknowns.push_back({std::move(key), origin_of(at), std::move(why), topic});
 }
 
-void Reading::warn(std::string en, std::string zh) {
-    if (std::ranges::count(file.warnings, en, &Sentence::en) == 0)
-        file.warnings.push_back({en, zh});
-    assume(std::move(en), std::move(zh));
+void Reading::warn(Text sentence) {
+    if (std::ranges::count(file.warnings, sentence) == 0) file.warnings.push_back(sentence);
+    assume(std::move(sentence));
 }
 
 std::optional<Setting> Reading::take(std::string_view name, const Entry& entry) {
@@ -213,8 +210,7 @@ void Reading::not_modeled(const std::string& key) {
         file.not_modeled.push_back(key);
 }
 
-void Reading::assume(std::string en, std::string zh) {
-    Sentence sentence{std::move(en), std::move(zh)};
+void Reading::assume(Text sentence) {
     if (std::ranges::find(file.assumptions, sentence) == file.assumptions.end())
         file.assumptions.push_back(std::move(sentence));
 }
@@ -226,7 +222,7 @@ void Reading::fail(std::int32_t line, std::string_view message) {
 void Reading::fail(const Entry& at, std::string_view message) {
     if (!error.empty()) return;
     const std::string first(message.substr(0, message.find(" Supported files:")));
-    failure = {"file", origin_of(at), {first, first}};
+    failure = {"file", origin_of(at), {{{"en", first}}}};
     const std::string path = core::printable(failure.origin.file);
     const std::int32_t line = at.line;
     error = line > 0 ? fmt::format("{}:{}: {}", path, line, message)

@@ -29,9 +29,9 @@ public:
 
     Origin origin_of(const Entry& entry) const;
     Block block_at(const Entry& entry, std::string section = {}, std::string prefix = {}) const;
-    void unknown(std::string key, const Entry& at, Sentence why);
+    void unknown(std::string key, const Entry& at, Text why);
     /// Assumes it, and says so in the summary.
-    void warn(std::string en, std::string zh);
+    void warn(Text sentence);
 
     /// The entry as the setting `name`. Returns nothing if it is a secret or has a placeholder
     /// without a value, and records that in the file.
@@ -49,7 +49,7 @@ public:
     void note_version(const std::string& version, const Entry& at);
     void ignore(const Entry& entry);
     void not_modeled(const std::string& key);
-    void assume(std::string en, std::string zh);
+    void assume(Text sentence);
     /// `line` is 0 for the whole file.
     void fail(std::int32_t line, std::string_view message);
     void fail(const Entry& at, std::string_view message);

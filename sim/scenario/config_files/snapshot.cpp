@@ -10,7 +10,7 @@ namespace {
 Settings described_settings(Reading& reading, const YamlNode& node) {
     if (const std::string& error = node["error"].text; !error.empty())
         reading.unknown("config", node.entry(""),
-                        {"the settings could not be read: " + error, "无法读取配置：" + error});
+                        translations("the settings could not be read: {}", error));
     Settings settings;
     for (const Entry& entry : flatten(node["config"])) reading.add(settings, entry.key, entry);
     return settings;
@@ -66,8 +66,7 @@ bool read_snapshot(Reading& reading, const YamlNode& root) {
     reading.topic.clear();
     if (file.topics.empty())
         reading.unknown("topics", root["topics"].entry(""),
-                        {"no topic is visible; the user may lack Describe",
-                         "看不到任何 topic；该用户可能没有 Describe 权限"});
+                        translations("no topic is visible; the user may lack Describe"));
     return true;
 }
 

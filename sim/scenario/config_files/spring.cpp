@@ -111,11 +111,10 @@ Entries select_documents(Reading& reading, const std::vector<Entries>& documents
     const std::string names = fmt::format("{}", fmt::join(active, ", "));
     const std::string others = fmt::format("{}", fmt::join(skipped, "; "));
     if (names != "default" || !skipped.empty())
-        reading.assume("Active Spring profiles: " + names + ". Only the given files are read.",
-                       "生效的 Spring profile：" + names + "。只读取给出的文件。");
+        reading.assume(
+            translations("Active Spring profiles: {}. Only the given files are read.", names));
     if (skipped.empty()) return selected;
-    reading.assume("The Kafka settings for other profiles are not used: " + others + ".",
-                   "未使用其他 profile 的 Kafka 配置：" + others + "。");
+    reading.assume(translations("The Kafka settings for other profiles are not used: {}.", others));
     if (std::ranges::none_of(selected, is_kafka_property))
         reading.fail(0,
                      "all Kafka settings are in inactive Spring profiles. Choose one with "
@@ -176,9 +175,8 @@ public:
             file.listener.push_back({"ack-mode", "batch", {file.path}});
         file.consumer = std::move(consumer);
         // SeekUtils.DEFAULT_BACK_OFF
-        file.skips_records = {
-            "Spring's default error handler drops a record after 10 attempts without a delay",
-            "Spring 默认的错误处理器连续尝试 10 次后会丢弃消息"};
+        file.skips_records = translations(
+            "Spring's default error handler drops a record after 10 attempts without a delay");
     }
 
 private:
@@ -230,11 +228,9 @@ private:
             if (!known.modelled || (name != key && name != key + "ms")) continue;
             const std::string right =
                 fmt::format("spring.kafka.{}.properties.{}", to_string(role), known.name);
-            reading_.warn(
-                fmt::format("{} has no effect, because Spring Boot has no such property. Write {}.",
-                            entry.key, right),
-                fmt::format("{} 不起作用：Spring Boot 没有这个属性。应写作 {}。", entry.key,
-                            right));
+            reading_.warn(translations(
+                "{} has no effect, because Spring Boot has no such property. Write {}.", entry.key,
+                right));
         }
     }
 
@@ -320,8 +316,7 @@ bool read_spring(Reading& reading, const std::vector<Entries>& documents) {
     const Entries entries = select_documents(reading, documents);
     use_properties(reading, entries);
     if (!property_value(entries, "spring.config.import").empty())
-        reading.assume("The files in spring.config.import are not read.",
-                       "未读取 spring.config.import 中的文件。");
+        reading.assume(translations("The files in spring.config.import are not read."));
     bind_spring(reading, entries);
     return true;
 }

@@ -101,8 +101,7 @@ bool read_strimzi(Reading& reading, const std::vector<YamlNode>& documents) {
     if (file.whole_cluster && (*kafka)["rack"].exists()) {
         for (std::size_t i = 0; i < file.brokers.size(); ++i)
             file.brokers[i].rack = fmt::format("zone-{}", (i % 3) + 1);
-        reading.assume("The brokers are spread evenly over three racks.",
-                       "broker 均匀分布在三个机架上。");
+        reading.assume(translations("The brokers are spread evenly over three racks."));
     }
     return true;
 }

@@ -136,20 +136,17 @@ private:
             roles = {{ConfigRole::producer, use.origin}, {ConfigRole::consumer, use.origin}};
         if (defaults_of(use) == nullptr)
             reject("library", use.origin, "library: LIBRARY",
-                   {fmt::format("the defaults of {} are not known; name the client that it is "
+                   translations("the defaults of {} are not known; name the client that it is "
                                 "built on, such as java or librdkafka",
-                                use.name),
-                    fmt::format("不知道 {} 的默认值；请指明它基于的客户端，例如 java 或 librdkafka",
-                                use.name)});
+                                use.name));
         else if (roles.empty())
             reject("settings", use.origin, "settings: {acks: VALUE, auto.offset.reset: VALUE}",
-                   {"no producer or consumer was found in its code",
-                    "在其代码中没有找到生产者或消费者"});
+                   translations("no producer or consumer was found in its code"));
         else
             add_defaults(use, roles, false);
     }
 
-    void reject(std::string key, const Origin& origin, std::string entry, Sentence why) {
+    void reject(std::string key, const Origin& origin, std::string entry, Text why) {
         project_.parts.push_back(
             {.name = row_,
              .file = {.path = origin.file},
@@ -196,8 +193,8 @@ private:
                  .origin = roles.begin()->second,
                  .why = use.library == nullptr || use.library->files == FileKind::code ||
                                 use.library->files == FileKind::client
-                            ? Sentence{"its settings are in its code", "其配置在代码中"}
-                            : Sentence{"no file has its settings", "没有文件包含其配置"},
+                            ? translations("its settings are in its code")
+                            : translations("no file has its settings"),
                  .entry = fmt::format("settings: {{{}: VALUE}}", fmt::join(names, ": VALUE, ")),
                  .keeps_defaults = true});
         }
@@ -249,12 +246,11 @@ private:
 
     static Unknown unknown_of(const Assignment& one) {
         const std::string& name = one.setting.name;
-        return {
-            .key = name,
-            .origin = one.setting.origin,
-            .why = {fmt::format("the code computes {}", name), fmt::format("{} 由代码算出", name)},
-            .entry = fmt::format("settings: {{{}: VALUE}}", name),
-            .keeps_defaults = true};
+        return {.key = name,
+                .origin = one.setting.origin,
+                .why = translations("the code computes {}", name),
+                .entry = fmt::format("settings: {{{}: VALUE}}", name),
+                .keeps_defaults = true};
     }
 
     void add_unknowns(ConfigFile& file) const {
@@ -292,7 +288,7 @@ private:
         if (libraries_.empty() && !has_settings() && stated() == nullptr && file.unknowns.empty())
             file.unknowns.push_back({.key = "library",
                                      .origin = roles.begin()->second,
-                                     .why = {"its client library is not known", "不知道其客户端库"},
+                                     .why = translations("its client library is not known"),
                                      .keeps_defaults = true});
         project_.parts.push_back({row_ + ":code", std::move(file)});
     }

@@ -70,8 +70,7 @@ std::vector<NamedReading> clients_with(Project& project, const PropertySources& 
                 reading.fail({.line = file->error->line, .file = file->path}, file->error->message);
         for (const Entry& import : has_clients ? effective.missing : Entries{})
             reading.unknown(import.key, import,
-                            {"the settings from " + import.key + " were not found",
-                             "没有找到 " + import.key + " 中的配置"});
+                            translations("the settings from {} were not found", import.key));
     }
     return clients;
 }
@@ -101,10 +100,8 @@ void read_profiles(Project& project, Service& service) {
     for (const Profiles& profiles : choices)
         for (NamedReading& client : clients_with(project, sources, profiles)) {
             if (!skipped.empty())
-                client.reading.warn(
-                    fmt::format("Add --profile to audit the other profiles: {}.",
-                                fmt::join(skipped, " ")),
-                    fmt::format("其他 profile 请用 --profile 审计：{}。", fmt::join(skipped, " ")));
+                client.reading.warn(translations("Add --profile to audit the other profiles: {}.",
+                                                 fmt::format("{}", fmt::join(skipped, " "))));
             std::string name = unit_name(project, service, profiles) + client.suffix;
             add_part(project, service, std::move(client), std::move(name));
         }
@@ -147,8 +144,8 @@ void read_without_files(Project& project, const Container& container, const Entr
         else if (file.kind != FileKind::connect)
             reading.unknown(
                 "image", {.line = container.block.line},
-                {"the other settings of " + container.name + " are in its image; add its folder",
-                 container.name + " 的其他配置在镜像中；请加上它的目录"});
+                translations("the other settings of {} are in its image; add its folder",
+                             container.name));
         const bool has_clients = file.has_clients();
         project.finish(std::move(reading), container.name + suffix);
         if (!has_clients) continue;
@@ -181,8 +178,7 @@ void read_deployment(Project& project, const Container& container, std::vector<S
         for (NamedReading& client : clients_with(project, sources, profiles, environment)) {
             Reading& reading = client.reading;
             for (const Entry& source : reading.file.has_clients() ? container.missing : Entries{})
-                reading.unknown(source.key, source,
-                                {source.value + " was not found", "没有找到 " + source.value});
+                reading.unknown(source.key, source, translations("{} was not found", source.value));
             const std::string signature = client_signature(reading.file);
             if (!service->signatures.contains(signature)) {
                 std::string name = fmt::format("{}{}@{}", unit_name(project, *service, profiles),

@@ -87,9 +87,8 @@ void resolve_dockerfiles(Project& project) {
         if (!is_broker(image))
             project.containers.push_back(std::move(image));
         else if (decisive != image.environment.end())
-            project.reject(
-                *decisive, "image",
-                {"the settings in a broker's image are not read", "未读取 broker 镜像中的配置"});
+            project.reject(*decisive, "image",
+                           translations("the settings in a broker's image are not read"));
     }
 }
 

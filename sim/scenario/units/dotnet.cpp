@@ -96,15 +96,14 @@ std::vector<NamedReading> read_dotnet_clients(Project& project, const Document& 
         for (std::optional<Client>* client : {&reading.file.producer, &reading.file.consumer})
             if (*client && !section.empty())
                 (*client)->block.section = section.substr(0, section.size() - 1);
-        reading.assume("The application binds this section to Confluent.Kafka's configuration.",
-                       "假设应用把这一节绑定到 Confluent.Kafka 的配置。");
+        reading.assume(
+            translations("The application binds this section to Confluent.Kafka's configuration."));
         clients.push_back({"/" + section.substr(0, section.size() - 1), std::move(reading)});
     }
     if (clients.size() == 1) clients.front().suffix.clear();
     if (clients.empty() && address != nullptr)
         rest.unknown("BootstrapServers", *address,
-                     {"only the address is here; the other settings are in the code",
-                      "这里只有地址；其他配置在代码中"});
+                     translations("only the address is here; the other settings are in the code"));
     clients.push_back({"", std::move(rest)});
     return clients;
 }

@@ -22,43 +22,43 @@ Layer absent(std::string_view key, std::string_view when = {}) {
 
 /// BindingUtils.java and KafkaBinderConfigurationProperties.java of the Kafka binder 4.2
 Framework cloud_stream() {
-    return {FileKind::cloud_stream,
-            {{"spring.cloud.stream.", "~bindings"},
-             {"spring.cloud.stream.", "~kafka.binder"},
-             {"spring.cloud.stream.", "~kafka.bindings"}},
-            {"~bindings ~kafka.bindings",
-             "in input",
-             {
-                 absent("~bindings.*.group"),
-                 absent("~bindings.*.binder", "rabbit kstream ktable"),
-                 fixed("acks", "1"),
-                 alias("~kafka.binder.required-acks", "acks"),
-                 {Layer::Kind::spring},
-                 below("~kafka.binder.configuration."),
-                 below("~kafka.binder.producer-properties."),
-                 below("~kafka.default.producer.configuration."),
-                 below("~kafka.bindings.*.producer.configuration."),
-                 alias("~kafka.binder.transaction.transaction-id-prefix", "acks", "all"),
-                 unmodeled("~kafka.binder.transaction.transaction-id-prefix"),
-             }},
-            {"~bindings ~kafka.bindings",
-             "out output",
-             {
-                 absent("~bindings.*.binder", "rabbit kstream ktable"),
-                 fixed("enable.auto.commit", "false"),
-                 alias("~default.group", "auto.offset.reset", "earliest"),
-                 alias("~bindings.*.group", "auto.offset.reset", "earliest"),
-                 {Layer::Kind::spring},
-                 below("~kafka.binder.configuration."),
-                 below("~kafka.binder.consumer-properties."),
-                 below("~kafka.default.consumer.configuration."),
-                 below("~kafka.bindings.*.consumer.configuration."),
-                 alias("~kafka.default.consumer.start-offset", "auto.offset.reset"),
-                 alias("~kafka.bindings.*.consumer.start-offset", "auto.offset.reset"),
-                 unmodeled("~kafka.bindings.*.consumer.reset-offsets", "true"),
-             }},
-            Sentence{"without a dead-letter topic, the binder drops a record that keeps failing",
-                     "没有死信 topic 时，binder 会丢弃一再失败的消息"}};
+    return {
+        FileKind::cloud_stream,
+        {{"spring.cloud.stream.", "~bindings"},
+         {"spring.cloud.stream.", "~kafka.binder"},
+         {"spring.cloud.stream.", "~kafka.bindings"}},
+        {"~bindings ~kafka.bindings",
+         "in input",
+         {
+             absent("~bindings.*.group"),
+             absent("~bindings.*.binder", "rabbit kstream ktable"),
+             fixed("acks", "1"),
+             alias("~kafka.binder.required-acks", "acks"),
+             {Layer::Kind::spring},
+             below("~kafka.binder.configuration."),
+             below("~kafka.binder.producer-properties."),
+             below("~kafka.default.producer.configuration."),
+             below("~kafka.bindings.*.producer.configuration."),
+             alias("~kafka.binder.transaction.transaction-id-prefix", "acks", "all"),
+             unmodeled("~kafka.binder.transaction.transaction-id-prefix"),
+         }},
+        {"~bindings ~kafka.bindings",
+         "out output",
+         {
+             absent("~bindings.*.binder", "rabbit kstream ktable"),
+             fixed("enable.auto.commit", "false"),
+             alias("~default.group", "auto.offset.reset", "earliest"),
+             alias("~bindings.*.group", "auto.offset.reset", "earliest"),
+             {Layer::Kind::spring},
+             below("~kafka.binder.configuration."),
+             below("~kafka.binder.consumer-properties."),
+             below("~kafka.default.consumer.configuration."),
+             below("~kafka.bindings.*.consumer.configuration."),
+             alias("~kafka.default.consumer.start-offset", "auto.offset.reset"),
+             alias("~kafka.bindings.*.consumer.start-offset", "auto.offset.reset"),
+             unmodeled("~kafka.bindings.*.consumer.reset-offsets", "true"),
+         }},
+        translations("without a dead-letter topic, the binder drops a record that keeps failing")};
 }
 
 /// KafkaConnector.java of SmallRye Reactive Messaging 4.27
@@ -96,15 +96,14 @@ Framework quarkus() {
 
 /// KafkaProducerConfiguration.java and KafkaListener.java of Micronaut Kafka
 Framework micronaut() {
-    return {
-        FileKind::micronaut,
-        {{"kafka.", "micronaut kafka"},
-         {"kafka.", "~producers.default"},
-         {"kafka.", "~consumers.default"}},
-        {"~producers", "", {below("~"), below("~producers.*.")}},
-        {"~consumers", "", {below("~"), below("~consumers.*.")}},
-        Sentence{"Micronaut's default error strategy skips the rest of a poll after an exception",
-                 "Micronaut 默认的错误策略在异常后会跳过本次 poll 的其余消息"}};
+    return {FileKind::micronaut,
+            {{"kafka.", "micronaut kafka"},
+             {"kafka.", "~producers.default"},
+             {"kafka.", "~consumers.default"}},
+            {"~producers", "", {below("~"), below("~producers.*.")}},
+            {"~consumers", "", {below("~"), below("~consumers.*.")}},
+            translations(
+                "Micronaut's default error strategy skips the rest of a poll after an exception")};
 }
 
 /// StreamsConfig.java of Kafka 4.1

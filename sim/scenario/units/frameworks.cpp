@@ -95,8 +95,8 @@ public:
 private:
     /// Applications also put keys of their own below `spring.kafka`.
     bool is_known_to_spring(const Entry& entry) const {
-        const auto is_about_it = [&](const Sentence& warning) {
-            return warning.en.starts_with(entry.key + " ");
+        const auto is_about_it = [&](const Text& warning) {
+            return warning.in("en").starts_with(entry.key + " ");
         };
         return is_kafka_property(entry) &&
                (std::ranges::count(spring_.file.ignored, entry.spelling()) == 0 ||
@@ -234,8 +234,7 @@ private:
                     reading.file.unknowns.push_back(
                         {.key = entry->spelling(),
                          .origin = reading.origin_of(*entry),
-                         .why = {"this value of " + entry->spelling() + " is not modeled",
-                                 entry->spelling() + " 的这个值未建模"},
+                         .why = translations("this value of {} is not modeled", entry->spelling()),
                          .is_unmodeled = true});
             }
         }

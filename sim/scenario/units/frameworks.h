@@ -37,7 +37,7 @@ struct Framework {
     FileKind kind;
     std::vector<Root> roots;  ///< the first that is in use counts
     ClientRules producer, consumer;
-    std::optional<Sentence> skips_records = {};
+    std::optional<Text> skips_records = {};
 };
 
 const std::vector<Framework>& frameworks();

@@ -58,8 +58,8 @@ public:
     void read() {
         reading_.note_version(leading_version(values_["image"]["tag"].text),
                               values_["image"]["tag"].entry(""));
-        reading_.assume("The version of Bitnami's chart is one that has the keys in this file.",
-                        "假设 Bitnami chart 的版本支持该文件中的配置项。");
+        reading_.assume(
+            translations("The version of Bitnami's chart is one that has the keys in this file."));
         if (!has_any(values_, {"controller", "broker"}) &&
             has_any(values_, {"replicaCount", "defaultReplicationFactor",
                               "offsetsTopicReplicationFactor"})) {
@@ -111,8 +111,7 @@ private:
                 if (!has_content((*level)[key])) continue;
                 drop_defaults(settings);
                 reading_.unknown(key, (*level)[key].entry(key),
-                                 {fmt::format("the settings are in {}", key),
-                                  fmt::format("配置位于 {} 中", key)});
+                                 translations("the settings are in {}", key));
             }
         // Later versions mount a server.properties, which the image's variables do not change.
         if (&pods == &values_ && !has_content(whole))

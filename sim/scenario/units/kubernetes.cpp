@@ -195,8 +195,7 @@ void read_strimzi_clusters(Project& project, const Resources& group) {
         read_strimzi(reading, nodes);
         if (first.kind() != "Kafka" && reading.file.has_nodes())
             reading.unknown("spec.kafka", first["spec"].entry(""),
-                            {"the Kafka resource of this node pool was not found",
-                             "没有找到该节点池的 Kafka 资源"});
+                            translations("the Kafka resource of this node pool was not found"));
         const std::size_t before = project.parts.size();
         project.finish(std::move(reading), project.name_of(first.document->path, ""));
         if (project.parts.size() > before) project.parts.back().label = label_of(first);
@@ -221,7 +220,7 @@ void read_other_resource(Project& project, const Resource& resource) {
         read_connect_resource(project, resource);
     } else if (is_strimzi(resource, {"KafkaMirrorMaker", "KafkaMirrorMaker2", "KafkaBridge"})) {
         project.reject(resource["kind"].entry(""), resource.kind(),
-                       {resource.kind() + " is not supported", "不支持 " + resource.kind()});
+                       translations("{} is not supported", resource.kind()));
     } else if (!is_strimzi(resource, {"Kafka", "KafkaNodePool", "KafkaTopic"}) &&
                !pod_of(resource).exists() && !reject_release(project, resource) &&
                !is_one_of(resource.kind(), {"ConfigMap", "List", "CustomResourceDefinition"})) {

@@ -249,9 +249,10 @@ private:
         const std::string command =
             fmt::format("kubectl kustomize {}{} | brokerscope audit -", options,
                         core::shell_word(folder_of(own.path).empty() ? "." : folder_of(own.path)));
-        project_.reject({.line = at.line, .file = own.path}, "patch",
-                        {"this part of the kustomization is not read; audit its result: " + command,
-                         "未读取 kustomization 的这一部分；请审计其结果：" + command});
+        project_.reject(
+            {.line = at.line, .file = own.path}, "patch",
+            translations("this part of the kustomization is not read; audit its result: {}",
+                         command));
     }
 
     Project& project_;
@@ -298,9 +299,8 @@ bool reject_release(Project& project, const Resource& resource) {
              : fmt::format("helm template {} CHART --values VALUES", name)) +
         " | brokerscope audit -";
     project.reject((named != nullptr ? *named : spec).entry(""), "chart",
-                   {fmt::format("the values of this {} are not read; audit its result: {}",
-                                resource.kind(), command),
-                    fmt::format("未读取该 {} 的配置；请审计其结果：{}", resource.kind(), command)});
+                   translations("the values of this {} are not read; audit its result: {}",
+                                resource.kind(), command));
     return true;
 }
 

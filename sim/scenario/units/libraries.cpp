@@ -268,7 +268,7 @@ void use_defaults(ConfigFile& file, const LibraryVersions& library) {
     if (file.producer) use_defaults(*file.producer, core::ConfigRole::producer, library);
     if (file.consumer) use_defaults(*file.consumer, core::ConfigRole::consumer, library);
     std::erase_if(file.assumptions,
-                  [](const Sentence& one) { return one.en.contains("librdkafka"); });
+                  [](const Text& one) { return one.in("en").contains("librdkafka"); });
 }
 
 }  // namespace brokerscope::sim::config_files

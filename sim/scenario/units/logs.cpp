@@ -69,8 +69,7 @@ void read_logged_block(Reading& reading, const LoggedBlock& block) {
     const bool produces = block.role == core::ConfigRole::producer;
     // The keys are sorted, and none that matters comes later.
     if (!values.contains(produces ? "transactional.id" : "session.timeout.ms"))
-        reading.unknown("log", block.start,
-                        {"the logged settings are cut off", "日志中的配置不完整"});
+        reading.unknown("log", block.start, translations("the logged settings are cut off"));
     // Kafka Streams restores its stores with a consumer that has no group.
     if (values["client.id"].ends_with("restore-consumer")) return;
     (produces ? reading.file.producer : reading.file.consumer) = std::move(client);

@@ -101,7 +101,7 @@ void Project::finish(Reading reading, std::string name) {
                unknown.why);
 }
 
-void Project::reject(const Entry& at, std::string key, Sentence why) {
+void Project::reject(const Entry& at, std::string key, Text why) {
     const std::string path(at.file);
     const auto is_same = [&](const Part& part) {
         return part.failure.key == key && part.failure.origin.line == at.line &&

@@ -79,7 +79,7 @@ public:
     /// Does nothing if `reading` has found neither settings nor an error.
     void finish(Reading reading, std::string name);
     /// Adds a unit that is not judged.
-    void reject(const Entry& at, std::string key, Sentence why);
+    void reject(const Entry& at, std::string key, Text why);
 
 private:
     Document& add(std::string path, std::string_view bytes, std::string_view name = {});

@@ -85,10 +85,8 @@ private:
                             core::shell_word(chart->empty() ? "." : *chart));
             // A template that happens to parse can still depend on values.
             part.failure = {
-                "chart",
-                part.failure.key.empty() ? Origin{part.file.path, 1} : part.failure.origin,
-                {"this chart is not rendered; audit its result: " + command,
-                 "该 chart 未渲染；请审计其结果：" + command}};
+                "chart", part.failure.key.empty() ? Origin{part.file.path, 1} : part.failure.origin,
+                translations("this chart is not rendered; audit its result: {}", command)};
         } else if (!part.failure.key.empty()) {
             row = {Kind::file, draft.name, "", row.origin};
         } else if (has(draft, &ConfigFile::has_nodes)) {

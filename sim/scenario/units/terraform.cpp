@@ -72,8 +72,7 @@ public:
                        (type == "aws_msk_configuration" && of_type("aws_msk_cluster.").empty())) {
                 project_.reject(
                     resource.entry(""), std::string(type),
-                    {fmt::format("this {} is not supported; audit the live cluster", type),
-                     fmt::format("不支持这个 {}；请审计运行中的集群", type)});
+                    translations("this {} is not supported; audit the live cluster", type));
             } else if (type != "aws_msk_configuration") {
                 note_decisive_below(others, resource, resource.text);
             }
@@ -106,9 +105,9 @@ private:
     }
 
     static void computed(Reading& reading, const std::string& key, const YamlNode& at) {
-        reading.unknown(key, at.entry(key),
-                        {key + " is computed; audit the output of terraform show -json",
-                         key + " 由表达式算出；请审计 terraform show -json 的输出"});
+        reading.unknown(
+            key, at.entry(key),
+            translations("{} is computed; audit the output of terraform show -json", key));
     }
 
     static std::optional<Setting> count(Reading& reading, const char* name,
@@ -126,8 +125,8 @@ private:
                          {"msk-kafka-cluster", "msk-apache-kafka", "kafka-topic", "kafka_topic"}))
             project_.reject(
                 module.entry(""), "module",
-                {"a remote module is not read; audit the output of terraform show -json",
-                 "不读取远程模块；请审计 terraform show -json 的输出"});
+                translations(
+                    "a remote module is not read; audit the output of terraform show -json"));
     }
 
     void read_topic(Reading& reading, const YamlNode& resource, bool is_confluent) const {
@@ -163,9 +162,8 @@ private:
                 computed(reading, "config", cluster);
             else if (!found.empty())
                 reading.warn(
-                    "aws_msk_configuration has no effect, because the cluster has no "
-                    "configuration_info.",
-                    "aws_msk_configuration 不起作用：集群没有 configuration_info。");
+                    translations("aws_msk_configuration has no effect, because the cluster has no "
+                                 "configuration_info."));
             return cluster;
         }
         const std::string arn = resolved(info["arn"]).text;

@@ -162,7 +162,7 @@ std::string errors_of_named(const Project& project, bool has_units) {
             errors.insert(part.error);
         else if (!has_units && !failure.key.empty())
             errors.insert(core::printable(fmt::format("{}:{}: {}", failure.origin.file,
-                                                      failure.origin.line, failure.why.en)));
+                                                      failure.origin.line, failure.why.in("en"))));
     }
     for (const Document* document : project.pending())
         if (project.is_named(document->path) && document->config_map.empty() &&

@@ -57,9 +57,8 @@ void reject_if_decisive(Project& project, const Document& document) {
     const std::string lower = lowercase(document.text);
     for (const auto& [mark, format] : unsupported)
         if (document.text.contains(mark))
-            return project.reject(
-                {.line = 1, .file = document.path}, "file",
-                {fmt::format("{} is not supported", format), fmt::format("不支持 {}", format)});
+            return project.reject({.line = 1, .file = document.path}, "file",
+                                  translations("{} is not supported", format));
     bool is_relevant = looks_like_settings(document, lower);
     const bool mentions_kafka =
         contains_any(lower + lowercase(project.name_of(document.path, "")), {"kafka", "sarama"});
@@ -72,8 +71,7 @@ void reject_if_decisive(Project& project, const Document& document) {
         is_relevant = true;
         if (document.error || !seen.insert(name).second) continue;
         project.reject({.line = number, .file = document.path}, std::string(name),
-                       {fmt::format("{} is in a format that is not supported", name),
-                        fmt::format("{} 所在的格式不受支持", name)});
+                       translations("{} is in a format that is not supported", name));
     }
     if (document.error && is_relevant)
         project.finish(project.start(document, {}), project.name_of(document.path, ""));
@@ -104,8 +102,7 @@ void note_if_decisive(Reading& reading, const Entry& entry) {
     if (name == "replication.factor" && !contains_any(lowercase(entry.key), {"kafka", "topic"}))
         return;
     reading.unknown(entry.spelling(), entry,
-                    {fmt::format("only the application knows what {} does", entry.spelling()),
-                     fmt::format("只有应用自己知道 {} 的作用", entry.spelling())});
+                    translations("only the application knows what {} does", entry.spelling()));
 }
 
 void note_decisive_below(Reading& reading, const YamlNode& node, const std::string& path) {
@@ -116,8 +113,7 @@ void note_decisive_below(Reading& reading, const YamlNode& node, const std::stri
     if (const std::string_view name = decisive_setting(node.text, false);
         !name.empty() && contains_any(lowercase(path + node.text), {"kafka", "insync"}))
         reading.unknown(std::string(name), node.entry(path),
-                        {fmt::format("{} is in {}, which is not read", name, path),
-                         fmt::format("{} 位于 {} 中，未被读取", name, path)});
+                        translations("{} is in {}, which is not read", name, path));
 }
 
 void reject_unread(Project& project) {

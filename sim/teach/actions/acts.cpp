@@ -58,20 +58,14 @@ NodeRefs node_ref(std::string_view name) {
     return {{.kind = NodeRef::Kind::id, .name = std::string(name)}};
 }
 
-Text words(std::string en, std::string zh) {
-    return {{{"en", std::move(en)}, {"zh", std::move(zh)}}};
-}
-
 Situation::Situation(const ClusterView& view_now, const scenario::Scenario& from,
                      std::span<const scenario::Fault> edits_so_far)
     : view(view_now), scenario(from), edits(edits_so_far) {
     if (view.phase() == trace::Phase::boot)
-        closed =
-            words("The cluster is still starting. Actions are available once the scenario starts.",
-                  "集群仍在启动：场景开始后才能操作。");
+        closed = translations(
+            "The cluster is still starting. Actions are available once the scenario starts.");
     else if (view.phase() != trace::Phase::story)
-        closed = words("The scenario is over. The cluster is only finishing pending work.",
-                       "场景已经演完：只等没做完的收尾。");
+        closed = translations("The scenario is over. The cluster is only finishing pending work.");
 }
 
 const NodeView* Situation::node(std::string_view name) const {
@@ -170,10 +164,9 @@ Act Situation::end_of(const ActiveFault& active) const {
     Act act;
     act.id = "end:" + active.name;
     act.key = 'U';
-    act.title = words("End fault: " + what, "结束：" + what);
-    act.meaning = words("Everything this fault blocked, held or slowed resumes now.",
-                        "被切断、扣住或变慢的从此恢复。");
-    act.choices.push_back({"now", words("now", "现在"), {scenario::Heal{active.name}}, {}});
+    act.title = translations("End fault: {}", what);
+    act.meaning = translations("Everything this fault blocked, held or slowed resumes now.");
+    act.choices.push_back({"now", translations("now"), {scenario::Heal{active.name}}, {}});
     act.why_not = closed;
     return act;
 }
@@ -185,11 +178,10 @@ void Situation::add(std::vector<Act>& acts, Act act, Text why_not) const {
 }
 
 void Situation::add_spans(Act& act, const Action& action) const {
-    act.choices.push_back({"open", words("until ended manually", "直到撤销"), action, {}});
+    act.choices.push_back({"open", translations("until ended manually"), action, {}});
     for (const std::int64_t span : {2, 10, 60})
-        act.choices.push_back({fmt::format("for-{}s", span),
-                               words(fmt::format("for {} s", span), fmt::format("{} 秒", span)),
-                               action, scenario::Latency::constant(core::seconds(span))});
+        act.choices.push_back({fmt::format("for-{}s", span), translations("for {} s", span), action,
+                               scenario::Latency::constant(core::seconds(span))});
 }
 
 namespace {
@@ -200,12 +192,10 @@ std::vector<Act> acts_on_ground(const Situation& now) {
     Act all;
     all.id = "heal-all";
     all.key = 'U';
-    all.title = words("End all faults", "结束所有故障");
-    all.meaning = words("Nodes restart, links recover and held messages are released.",
-                        "节点启动，网络恢复，扣住的消息继续。");
-    all.choices.push_back({"now", words("now", "现在"), {scenario::Heal{}}, {}});
-    now.add(acts, std::move(all),
-            active.empty() ? words("No fault is active.", "当前没有生效的故障。") : Text{});
+    all.title = translations("End all faults");
+    all.meaning = translations("Nodes restart, links recover and held messages are released.");
+    all.choices.push_back({"now", translations("now"), {scenario::Heal{}}, {}});
+    now.add(acts, std::move(all), active.empty() ? translations("No fault is active.") : Text{});
     for (const ActiveFault& one : active) acts.push_back(now.end_of(one));
     return acts;
 }

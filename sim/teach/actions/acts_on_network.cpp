@@ -35,12 +35,9 @@ void add_one_way(const Situation& now, const std::string& from, const std::strin
                  const Text& why_not, std::vector<Act>& acts) {
     Act act;
     act.id = fmt::format("one-way:{}", from);
-    act.title = words(fmt::format("Block traffic from {} to {}", from, to),
-                      fmt::format("阻断从 {} 到 {} 的方向", from, to));
-    act.meaning =
-        words(fmt::format("{} still receives messages from {}, but the other direction is blocked.",
-                          from, to),
-              fmt::format("{} 仍能收到 {} 的报文，反过来则不行。", from, to));
+    act.title = translations("Block traffic from {} to {}", from, to);
+    act.meaning = translations(
+        "{} still receives messages from {}, but the other direction is blocked.", from, to);
     now.add_spans(act, {scenario::OneWay{node_ref(from), node_ref(to)}});
     now.add(acts, std::move(act), why_not);
 }
@@ -50,17 +47,14 @@ void add_slow(const Situation& now, const std::string& a, const std::string& b, 
     Act slow;
     slow.id = "slow";
     slow.key = 'D';
-    slow.title = words(fmt::format("Slow the link {} – {}", a, b),
-                       fmt::format("减慢 {} 与 {} 之间的连接", a, b));
-    slow.meaning =
-        words("Messages sent from now on take longer to arrive.", "此后发送的报文需要更长时间。");
+    slow.title = translations("Slow the link {} – {}", a, b);
+    slow.meaning = translations("Messages sent from now on take longer to arrive.");
     const core::Duration usual = usual_latency(now.scenario);
     for (const std::int64_t factor : {10, 100}) {
         const core::Duration latency{std::max<std::int64_t>(usual.ns, 1'000) * factor};
         slow.choices.push_back(
             {fmt::format("times-{}", factor),
-             words(fmt::format("{}× latency: {}", factor, scenario::to_string(latency)),
-                   fmt::format("{} 倍：{}", factor, scenario::to_string(latency))),
+             translations("{}× latency: {}", factor, scenario::to_string(latency)),
              {scenario::Slow{node_ref(a), node_ref(b), scenario::Latency::constant(latency),
                              std::nullopt}},
              {}});
@@ -92,9 +86,13 @@ bool concerns_link(const ActiveFault& active, std::string_view a, std::string_vi
 }
 
 /// `this Produce request`, in both languages.
-struct What {
-    std::string en, zh;
-};
+/// An act's title in every language: `pattern` with the name of the message that it acts on.
+Text title_about(Translatable pattern, const Text& what) {
+    Text title;
+    for (const auto& [language, name] : what.by_language)
+        title.by_language.emplace(language, Speech(language)(pattern, name));
+    return title;
+}
 
 /// The errors that its receiver may really answer with, the likeliest first.
 std::vector<core::ErrorCode> errors_for(core::ApiKey api) {
@@ -119,39 +117,36 @@ bool asks_for_no_answer(const Situation& now, const trace::Message& message) {
     return acks != client->producer->config.end() && acks->second == "0";
 }
 
-void add_lose(const Situation& now, std::int64_t number, const What& what, const Text& gone,
+void add_lose(const Situation& now, std::int64_t number, const Text& what, const Text& gone,
               std::vector<Act>& acts) {
     Act lose;
     lose.id = "lose";
     lose.key = 'X';
-    lose.title = words("Drop " + what.en, "丢失" + what.zh);
-    lose.meaning = words("The connection breaks, and every message in flight on it is lost.",
-                         "它所在的连接在此处断开，连接上正在传输的一切都会丢失。");
+    lose.title = title_about(msg("a request or response", "Drop {}"), what);
+    lose.meaning =
+        translations("The connection breaks, and every message in flight on it is lost.");
     lose.choices.push_back({"reset",
-                            words("with a connection reset", "两端都会察觉"),
+                            translations("with a connection reset"),
                             lose_message(number, scenario::Notice::reset),
                             {}});
-    lose.choices.push_back({"silence",
-                            words("silently", "没有人察觉"),
-                            lose_message(number, scenario::Notice::silence),
-                            {}});
+    lose.choices.push_back(
+        {"silence", translations("silently"), lose_message(number, scenario::Notice::silence), {}});
     now.add(acts, std::move(lose), gone);
 }
 
-void add_keep(const Situation& now, std::int64_t number, const What& what, const Text& why_not,
+void add_keep(const Situation& now, std::int64_t number, const Text& what, const Text& why_not,
               std::vector<Act>& acts) {
     Act delay;
     delay.id = "delay";
     delay.key = 'D';
-    delay.title = words("Delay " + what.en, "延迟" + what.zh);
-    delay.meaning =
-        words("The message arrives late. Later messages on the same connection wait for it.",
-              "它会晚到；同一连接上排在后面的报文要等它。");
+    delay.title = title_about(msg("a request or response", "Delay {}"), what);
+    delay.meaning = translations(
+        "The message arrives late. Later messages on the same connection wait for it.");
     const core::Duration hop{std::max<std::int64_t>(usual_latency(now.scenario).ns, 1'000)};
     const auto by = [&](std::string id, core::Duration span) {
         const std::string text = scenario::to_string(span);
         delay.choices.push_back(
-            {std::move(id), words("by " + text, "延迟 " + text), delay_message(number, span), {}});
+            {std::move(id), translations("by {}", text), delay_message(number, span), {}});
     };
     by("by-5-hops", core::Duration{hop.ns * 5});
     if (hop.ns * 5 < core::seconds(1).ns) by("by-1s", core::seconds(1));
@@ -160,14 +155,13 @@ void add_keep(const Situation& now, std::int64_t number, const What& what, const
 
     Act hold;
     hold.id = "hold";
-    hold.title = words("Hold " + what.en, "扣住" + what.zh);
-    hold.meaning =
-        words("The message stays in the network until it is released.", "它停在原处，直到被放行。");
+    hold.title = title_about(msg("a request or response", "Hold {}"), what);
+    hold.meaning = translations("The message stays in the network until it is released.");
     now.add_spans(hold, hold_message(number));
     now.add(acts, std::move(hold), why_not);
 }
 
-void add_answer(const Situation& now, const trace::Message& message, const What& what,
+void add_answer(const Situation& now, const trace::Message& message, const Text& what,
                 std::vector<Act>& acts) {
     const std::vector<core::ErrorCode> errors = errors_for(message.api);
     if (errors.empty()) return;
@@ -175,20 +169,19 @@ void add_answer(const Situation& now, const trace::Message& message, const What&
     Act answer;
     answer.id = "answer";
     answer.title = is_request
-                       ? words("Reject " + what.en + " with an error", "用错误回复" + what.zh)
-                       : words("Turn " + what.en + " into an error", "把" + what.zh + "改为错误");
+                       ? title_about(msg("a request or response", "Reject {} with an error"), what)
+                       : title_about(msg("a request or response", "Turn {} into an error"), what);
     answer.meaning = is_request
-                         ? words("The receiver never processes the request.", "接收方不会处理它。")
-                         : words("The request was processed. Only the response changes.",
-                                 "已经做的不会撤销，只是响应不同。");
+                         ? translations("The receiver never processes the request.")
+                         : translations("The request was processed. Only the response changes.");
     for (const core::ErrorCode error : errors) {
         const std::string name(core::to_string(error));
         answer.choices.push_back(
-            {name, words(name, name), answer_message(message.message.value, error), {}});
+            {name, translations("{}", name), answer_message(message.message.value, error), {}});
     }
     now.add(acts, std::move(answer),
             asks_for_no_answer(now, message)
-                ? words("The producer expects no response (acks=0).", "发送方不要响应（acks=0）。")
+                ? translations("The producer expects no response (acks=0).")
                 : Text{});
 }
 
@@ -199,17 +192,16 @@ std::vector<Act> acts_on_link(const Situation& now, std::string_view one, std::s
     const std::string a(one), b(other);
     Text why_not;
     if (now.connections(a, b) == 0)
-        why_not = words("These nodes have no open connection.", "它们之间现在没有连接。");
+        why_not = translations("These nodes have no open connection.");
     else if (is_cut(now, a, b))
-        why_not = words("This link is already cut.", "它已被切断。");
+        why_not = translations("This link is already cut.");
     std::vector<Act> acts;
     Act cut;
     cut.id = "cut";
     cut.key = 'C';
-    cut.title =
-        words(fmt::format("Cut the link {} – {}", a, b), fmt::format("切断 {} 与 {}", a, b));
-    cut.meaning = words("Traffic is blocked in both directions. Messages wait; they are not lost.",
-                        "双向沉默而不是丢失：已发送的会等待。");
+    cut.title = translations("Cut the link {} – {}", a, b);
+    cut.meaning =
+        translations("Traffic is blocked in both directions. Messages wait; they are not lost.");
     now.add_spans(cut, {scenario::Cut{node_ref(a), node_ref(b)}});
     now.add(acts, std::move(cut), why_not);
     add_one_way(now, a, b, why_not, acts);
@@ -223,27 +215,25 @@ std::vector<Act> acts_on_link(const Situation& now, std::string_view one, std::s
 std::vector<Act> acts_on_message(const Situation& now, std::int64_t number) {
     if (number < 0) return {};
     const MessageView* flying = now.view.message(trace::MessageId{number});
-    std::string en = "this message", zh = "这个请求";
+    Text what = translations("this message");
     if (flying != nullptr) {
         const bool is_request = flying->message.kind == trace::Kind::request;
         const std::string_view api = core::to_string(flying->message.api);
         if (!now.is_node(now.view.names().text(flying->message.from)) ||
             !now.is_node(now.view.names().text(flying->message.to)))
             return {};
-        en = fmt::format("this {} {}", api, is_request ? "request" : "response");
-        zh = fmt::format("这个 {} {}", api, is_request ? "请求" : "响应");
+        what = translations(is_request ? msg("this {} request") : msg("this {} response"), api);
     }
     Text gone;
-    if (flying == nullptr)
-        gone = words("This message is no longer in flight.", "它已经不在路上了。");
+    if (flying == nullptr) gone = translations("This message is no longer in flight.");
     std::vector<Act> acts;
-    add_lose(now, number, {en, zh}, gone, acts);
+    add_lose(now, number, what, gone, acts);
     Text kept = gone;
     if (flying != nullptr && flying->held_by >= 0)
-        kept = words("A fault is already holding this message.", "已有故障将它扣住。");
-    add_keep(now, number, {en, zh}, kept, acts);
+        kept = translations("A fault is already holding this message.");
+    add_keep(now, number, what, kept, acts);
     if (flying == nullptr) return acts;
-    add_answer(now, flying->message, {en, zh}, acts);
+    add_answer(now, flying->message, what, acts);
     for (const ActiveFault& active : now.active_faults())
         if (active.seen->fault == flying->held_by) acts.push_back(now.end_of(active));
     return acts;

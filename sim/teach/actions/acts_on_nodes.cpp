@@ -50,21 +50,20 @@ Act make(std::string id, char key, Text title, Text meaning) {
 }
 
 void add_once(Act& act, scenario::Action action) {
-    act.choices.push_back({"now", words("now", "现在"), std::move(action), {}});
+    act.choices.push_back({"now", translations("now"), std::move(action), {}});
 }
 
 Text down_reason(const NodeView* node, const std::string& name) {
     if (node == nullptr || node->state == ProcessState::unknown)
-        return words(name + " has not started yet.", name + " 还没有启动。");
+        return translations("{} has not started yet.", name);
     if (node->state == ProcessState::crashed || node->state == ProcessState::stopped)
-        return words(name + " is already down.", name + " 已经停止运行。");
+        return translations("{} is already down.", name);
     return {};
 }
 
 Text paused_reason(const NodeView* node, const std::string& name) {
     if (node != nullptr && node->state == ProcessState::paused)
-        return words(name + " is paused and cannot respond.",
-                     name + " 已暂停，收不到任何请求和响应。");
+        return translations("{} is paused and cannot respond.", name);
     return {};
 }
 
@@ -76,56 +75,52 @@ Text either(Text first, Text second) {
 void add_ends_of_process(const Situation& now, const std::string& name, const NodeView* node,
                          std::vector<Act>& acts) {
     const Text down = down_reason(node, name);
-    Act crash = make("crash", 'K', words("Crash " + name, "让 " + name + " 宕机"),
-                     words("The process crashes. Data in the page cache survives.",
-                           "进程宕机；页缓存中的数据保留。"));
+    Act crash = make("crash", 'K', translations("Crash {}", name),
+                     translations("The process crashes. Data in the page cache survives."));
     now.add_spans(crash, {scenario::Crash{node_ref(name)}});
     now.add(acts, std::move(crash), down);
 
     Act power = make(
-        "power-loss", 0, words("Cut power to " + name, "切断 " + name + " 的电源"),
-        words("The machine loses power. Its peers are not notified, and unsynced data may be lost.",
-              "机器断电：没有人收到通知，未同步到磁盘的数据可能丢失。"));
+        "power-loss", 0, translations("Cut power to {}", name),
+        translations(
+            "The machine loses power. Its peers are not notified, and unsynced data may be lost."));
     const auto with = [&](std::string id, Text title, scenario::Keep keep) {
         power.choices.push_back(
             {std::move(id), std::move(title), {scenario::PowerLoss{node_ref(name), keep}}, {}});
     };
-    with("keep-by-seed", words("lose random unsynced pages (by seed)", "未同步的页：由种子决定"),
+    with("keep-by-seed", translations("lose random unsynced pages (by seed)"),
          scenario::Keep::by_seed);
-    with("keep-none", words("lose all unsynced pages", "未同步的页全部丢失"), scenario::Keep::none);
-    with("keep-all", words("lose no pages", "不丢失任何页"), scenario::Keep::all);
+    with("keep-none", translations("lose all unsynced pages"), scenario::Keep::none);
+    with("keep-all", translations("lose no pages"), scenario::Keep::all);
     now.add(acts, std::move(power), down);
 
-    Act shutdown =
-        make("shutdown", 0, words("Shut down " + name, "正常关闭 " + name),
-             words("A controlled shutdown: the node hands over its work, finishes and stops.",
-                   "像运维人员那样：先移交，再完成，最后停止。"));
+    Act shutdown = make(
+        "shutdown", 0, translations("Shut down {}", name),
+        translations("A controlled shutdown: the node hands over its work, finishes and stops."));
     now.add_spans(shutdown, {scenario::Shutdown{node_ref(name)}});
     now.add(acts, std::move(shutdown), either(down, paused_reason(node, name)));
 }
 
 void add_pause(const Situation& now, const std::string& name, const NodeView* node,
                std::vector<Act>& acts) {
-    Act pause = make("pause", 0, words("Pause " + name, "暂停 " + name),
-                     words("Like a long GC pause: the process is alive but does not respond, and "
-                           "its timers fire late.",
-                           "就像一次很长的垃圾回收：活着但沉默，定时器也会推迟。"));
+    Act pause =
+        make("pause", 0, translations("Pause {}", name),
+             translations("Like a long GC pause: the process is alive but does not respond, and "
+                          "its timers fire late."));
     now.add_spans(pause, {scenario::Pause{node_ref(name)}});
     now.add(acts, std::move(pause), either(down_reason(node, name), paused_reason(node, name)));
 }
 
 void add_start(const Situation& now, const std::string& name, const NodeView* node,
                std::vector<Act>& acts) {
-    Act start = make("start", 'U', words("Start " + name, "启动 " + name),
-                     words("Starts a new process with the data that is on the disk.",
-                           "在现有磁盘上启动一个新进程。"));
+    Act start = make("start", 'U', translations("Start {}", name),
+                     translations("Starts a new process with the data that is on the disk."));
     add_once(start, {scenario::Start{node_ref(name)}});
     Text why_not;
     if (node == nullptr || node->state == ProcessState::unknown)
-        why_not = words(name + " will start automatically at its scheduled time.",
-                        name + " 到时间会自己启动。");
+        why_not = translations("{} will start automatically at its scheduled time.", name);
     else if (node->state == ProcessState::up || node->state == ProcessState::paused)
-        why_not = words(name + " is already running.", name + " 已经在运行。");
+        why_not = translations("{} is already running.", name);
     now.add(acts, std::move(start), std::move(why_not));
 }
 
@@ -133,35 +128,35 @@ void add_start(const Situation& now, const std::string& name, const NodeView* no
 void add_acts_on_program(const Situation& now, const std::string& name, const NodeView* node,
                          std::vector<Act>& acts) {
     Act crash =
-        make("crash", 'K', words("Disconnect and block " + name, "把 " + name + " 拒之门外"),
-             words("Its connections are closed and new ones are refused. To the cluster, it looks "
-                   "like a crash.",
-                   "关闭它的连接并拒绝新连接：在集群看来它已宕机。"));
+        make("crash", 'K', translations("Disconnect and block {}", name),
+             translations(
+                 "Its connections are closed and new ones are refused. To the cluster, it looks "
+                 "like a crash."));
     now.add_spans(crash, {scenario::Crash{node_ref(name)}});
     now.add(acts, std::move(crash), down_reason(node, name));
     add_pause(now, name, node, acts);
     if (node == nullptr || node->state != ProcessState::crashed) return;
-    Act start = make("start", 'U', words("Unblock " + name, "重新允许 " + name + " 接入"),
-                     words("Its next connection attempt succeeds.", "它下一次连接会成功。"));
+    Act start = make("start", 'U', translations("Unblock {}", name),
+                     translations("Its next connection attempt succeeds."));
     add_once(start, {scenario::Start{node_ref(name)}});
     now.add(acts, std::move(start), {});
 }
 
 void add_apart(const Situation& now, const std::string& name, std::vector<Act>& acts) {
     Act isolate =
-        make("isolate", 'C', words("Isolate " + name, "断开 " + name + " 的网络"),
-             words("All traffic to and from the node is blocked. Messages wait; they are not lost.",
-                   "请求和响应都进不去、出不来：只是不通，并没有丢，已发出的会等着。"));
+        make("isolate", 'C', translations("Isolate {}", name),
+             translations(
+                 "All traffic to and from the node is blocked. Messages wait; they are not lost."));
     now.add_spans(isolate, {scenario::Isolate{node_ref(name)}});
     Text why_not;
     const NodeRefs self = node_ref(name);
     for (const ActiveFault& active : now.active_faults()) {
         const auto* other = std::get_if<scenario::Isolate>(&active.fault->action.what);
         if (other != nullptr && other->node == self)
-            why_not = words(name + " is already isolated.", name + " 的网络已断开。");
+            why_not = translations("{} is already isolated.", name);
     }
     if (why_not.by_language.empty() && now.connections(name) == 0)
-        why_not = words(name + " has no open connections.", name + " 现在没有任何连接。");
+        why_not = translations("{} has no open connections.", name);
     now.add(acts, std::move(isolate), why_not);
 
     if (!now.is_broker(name)) return;
@@ -172,15 +167,12 @@ void add_apart(const Situation& now, const std::string& name, std::vector<Act>& 
         others.push_back({.kind = scenario::NodeRef::Kind::id, .name = other});
         connections += now.connections(name, other);
     }
-    Act part = make("partition", 0,
-                    words("Partition " + name + " from the rest of the cluster",
-                          "把 " + name + " 与集群其他节点分开"),
-                    words("Other brokers and the controller cannot reach it, but clients can.",
-                          "其他 broker 和控制器无法与它通信，客户端仍然可以。"));
+    Act part =
+        make("partition", 0, translations("Partition {} from the rest of the cluster", name),
+             translations("Other brokers and the controller cannot reach it, but clients can."));
     now.add_spans(part, {scenario::PartitionNetwork{{node_ref(name), others}}});
     if (connections == 0 && why_not.by_language.empty())
-        why_not = words(name + " has no open connections to the rest of the cluster.",
-                        name + " 现在与其他节点没有连接。");
+        why_not = translations("{} has no open connections to the rest of the cluster.", name);
     now.add(acts, std::move(part), std::move(why_not));
 }
 
@@ -194,8 +186,7 @@ void add_disk_choices(const Situation& now, Act& act, What what) {
         for (std::string& log_dir : broker.log_dirs()) {
             what.log_dir = log_dir;
             act.choices.push_back({"only-" + log_dir,
-                                   words("only " + log_dir + ", until ended manually",
-                                         "仅 " + log_dir + "，直到撤销"),
+                                   translations("only {}, until ended manually", log_dir),
                                    {what},
                                    {}});
         }
@@ -205,17 +196,15 @@ void add_disk_choices(const Situation& now, Act& act, What what) {
 /// What a power loss has left of a log is known when its broker starts.
 Text dark_reason(const NodeView* node, const std::string& name) {
     if (node == nullptr || node->state != ProcessState::crashed || !node->power_lost) return {};
-    return words("The contents of the disk are unknown until " + name + " starts.",
-                 name + " 启动之前，没有人知道磁盘上还剩什么。");
+    return translations("The contents of the disk are unknown until {} starts.", name);
 }
 
 /// A bit turns over in the last record that a replica holds, or in one that is pointed at.
 void add_corruption(const Situation& now, const std::string& name, std::vector<Act>& acts) {
-    Act corrupt = make("disk.corrupt", 0,
-                       words("Corrupt a record on " + name, "损坏 " + name + " 磁盘上的一条消息"),
-                       words("A bit flips silently in the newest record. The corruption is found "
-                             "when the record is read.",
-                             "最新一条消息中有一个比特翻转，没有人收到通知：有人读取时才会发现。"));
+    Act corrupt =
+        make("disk.corrupt", 0, translations("Corrupt a record on {}", name),
+             translations("A bit flips silently in the newest record. The corruption is found "
+                          "when the record is read."));
     for (const ReplicaView& replica : now.view.replicas()) {
         const std::string topic(now.view.names().text(replica.partition.topic));
         if (now.view.names().text(replica.node) != name || now.scenario.topic(topic) == nullptr ||
@@ -225,8 +214,7 @@ void add_corruption(const Situation& now, const std::string& name, std::vector<A
         const std::string partition = fmt::format("{}/{}", topic, replica.partition.index);
         corrupt.choices.push_back(
             {"in-" + partition,
-             words(fmt::format("in {}, offset {}", partition, last.value),
-                   fmt::format("{}，偏移量 {}", partition, last.value)),
+             translations("in {}, offset {}", partition, last.value),
              {scenario::DiskCorrupt{node_ref(name), {topic, replica.partition.index}, last}},
              {}});
     }
@@ -235,52 +223,45 @@ void add_corruption(const Situation& now, const std::string& name, std::vector<A
 
 void add_disk(const Situation& now, const std::string& name, const NodeView* node,
               std::vector<Act>& acts) {
-    Act flush =
-        make("disk.flush", 0, words("Flush the disk of " + name, "刷写 " + name + " 的磁盘"),
-             words("Writes the dirty pages in the page cache to disk now.",
-                   "页缓存中的数据现在写回磁盘。"));
+    Act flush = make("disk.flush", 0, translations("Flush the disk of {}", name),
+                     translations("Writes the dirty pages in the page cache to disk now."));
     add_once(flush, {scenario::DiskFlush{node_ref(name)}});
     const bool unsynced = std::ranges::any_of(now.view.replicas(), [&](const ReplicaView& one) {
         return now.view.names().text(one.node) == name && one.synced < one.log_end;
     });
     Text why_not = down_reason(node, name);
     if (why_not.by_language.empty() && !unsynced)
-        why_not = words("All of its data is already on disk.", "它写入的数据都已经在磁盘上。");
+        why_not = translations("All of its data is already on disk.");
     now.add(acts, std::move(flush), std::move(why_not));
 
-    Act full = make("disk.full", 0, words("Fill the disk of " + name, "写满 " + name + " 的磁盘"),
-                    words("The next write fails because the disk is full, and the broker exits.",
-                          "下一次写入就没有空间了，broker 会因此退出。"));
+    Act full =
+        make("disk.full", 0, translations("Fill the disk of {}", name),
+             translations("The next write fails because the disk is full, and the broker exits."));
     add_disk_choices(now, full, scenario::DiskFull{node_ref(name)});
     now.add(acts, std::move(full), down_reason(node, name));
 
     Act error =
-        make("disk.error", 0,
-             words("Fail the next disk write on " + name, "让 " + name + " 的下一次写入失败"),
-             words("The disk returns an I/O error and is taken offline. The broker continues with "
-                   "its other disks, or exits if it has none.",
-                   "磁盘报错后 broker 不再使用它：退出，或用其他磁盘继续运行。"));
+        make("disk.error", 0, translations("Fail the next disk write on {}", name),
+             translations(
+                 "The disk returns an I/O error and is taken offline. The broker continues with "
+                 "its other disks, or exits if it has none."));
     add_disk_choices(now, error, scenario::DiskError{node_ref(name)});
     now.add(acts, std::move(error), down_reason(node, name));
 
-    Act slow = make(
-        "disk.slow", 0, words("Slow the disk of " + name, "让 " + name + " 的磁盘变慢"),
-        words("Every disk operation takes ten times as long.", "凡是要用到设备的操作都慢十倍。"));
+    Act slow = make("disk.slow", 0, translations("Slow the disk of {}", name),
+                    translations("Every disk operation takes ten times as long."));
     add_disk_choices(now, slow, scenario::DiskSlow{node_ref(name)});
     now.add(acts, std::move(slow), down_reason(node, name));
 
-    Act stall =
-        make("disk.stall", 0, words("Stall the disk of " + name, "让 " + name + " 的磁盘卡住"),
-             words("Every write to the disk blocks until the stall ends.",
-                   "要修改磁盘内容的操作都会等到它恢复响应。"));
+    Act stall = make("disk.stall", 0, translations("Stall the disk of {}", name),
+                     translations("Every write to the disk blocks until the stall ends."));
     add_disk_choices(now, stall, scenario::DiskStall{node_ref(name)});
     now.add(acts, std::move(stall), down_reason(node, name));
 
     add_corruption(now, name, acts);
 
-    Act wipe = make(
-        "wipe", 0, words("Wipe the disk of " + name, "清空 " + name + " 的磁盘"),
-        words("Erases all data, as if the machine had been replaced.", "如同换了一台新机器。"));
+    Act wipe = make("wipe", 0, translations("Wipe the disk of {}", name),
+                    translations("Erases all data, as if the machine had been replaced."));
     add_once(wipe, {scenario::Wipe{node_ref(name)}});
     const bool is_down = node != nullptr && (node->state == ProcessState::crashed ||
                                              node->state == ProcessState::stopped);
@@ -290,19 +271,16 @@ void add_disk(const Situation& now, const std::string& name, const NodeView* nod
     const bool is_empty =
         is_down && now.is_broker(name) && std::ranges::all_of(now.view.replicas(), holds_nothing);
     now.add(acts, std::move(wipe),
-            !is_down   ? words("The broker must be down first.", "必须先停止运行才能清空。")
-            : is_empty ? words("The disk is already empty.", "已经是空的。")
+            !is_down   ? translations("The broker must be down first.")
+            : is_empty ? translations("The disk is already empty.")
                        : Text{});
 }
 
 void add_send(const Situation& now, const scenario::Client& client, const NodeView* node,
               std::vector<Act>& acts) {
     if (!client.producer) return;
-    Act send =
-        make("send", 0,
-             words("Send one more record from " + client.id, "让 " + client.id + " 再发一条消息"),
-             words("The record is sent in addition to the scenario's own records.",
-                   "不影响它原本要发送的消息。"));
+    Act send = make("send", 0, translations("Send one more record from {}", client.id),
+                    translations("The record is sent in addition to the scenario's own records."));
     std::vector<std::string> known;
     for (scenario::Send entry : client.producer->send) {
         const std::string to = entry.calls.empty() ? entry.topic : entry.calls.front();
@@ -313,7 +291,7 @@ void add_send(const Situation& now, const scenario::Client& client, const NodeVi
         entry.to.reset();
         entry.transactions = {};  // its own, which commits
         send.choices.push_back({"to-" + to,
-                                words("to " + to, "发往 " + to),
+                                translations("to {}", to),
                                 {scenario::SendMore{client.id, std::move(entry)}},
                                 {}});
     }
@@ -327,38 +305,32 @@ Text busy_reason(const Situation& now, const std::string& group) {
     const auto groups = now.view.groups();
     const auto known = std::ranges::find_if(
         groups, [&](const GroupView& one) { return name != nullptr && one.group == *name; });
-    if (known == groups.end())
-        return words("No consumer has joined the group yet.", "还没有成员加入过这个消费者组。");
+    if (known == groups.end()) return translations("No consumer has joined the group yet.");
     bool is_any_up = known->state != GroupState::empty;
     for (const scenario::Client& client : now.scenario.clients)
         if (client.consumer && client.consumer->group() == group)
             is_any_up = is_any_up || now.is_up(client.id);
     if (is_any_up)
-        return words("Kafka rejects a reset until all members have left the group or timed out.",
-                     "消费者组还有成员，或者还没发现成员已离开：Kafka 会拒绝。");
+        return translations(
+            "Kafka rejects a reset until all members have left the group or timed out.");
     return {};
 }
 
 void add_reset(const Situation& now, const scenario::Client& client, std::vector<Act>& acts) {
     if (!client.consumer || client.consumer->group().empty()) return;
     const std::string group = client.consumer->group();
-    Act reset =
-        make("reset-offsets", 0,
-             words("Reset the offsets of group " + group, "重置消费者组 " + group + " 的偏移量"),
-             words("When consumers rejoin, they resume from the new offsets.",
-                   "成员回来后，从新的位置继续。"));
+    Act reset = make("reset-offsets", 0, translations("Reset the offsets of group {}", group),
+                     translations("When consumers rejoin, they resume from the new offsets."));
     using To = scenario::ResetOffsets::To;
     for (const std::string& topic : client.consumer->subscribe) {
-        reset.choices.push_back(
-            {"earliest-" + topic,
-             words("to the earliest offsets of " + topic, "到 " + topic + " 的开头"),
-             {scenario::ResetOffsets{group, topic, To::earliest, {}, {}}},
-             {}});
-        reset.choices.push_back(
-            {"latest-" + topic,
-             words("to the latest offsets of " + topic, "到 " + topic + " 的末尾"),
-             {scenario::ResetOffsets{group, topic, To::latest, {}, {}}},
-             {}});
+        reset.choices.push_back({"earliest-" + topic,
+                                 translations("to the earliest offsets of {}", topic),
+                                 {scenario::ResetOffsets{group, topic, To::earliest, {}, {}}},
+                                 {}});
+        reset.choices.push_back({"latest-" + topic,
+                                 translations("to the latest offsets of {}", topic),
+                                 {scenario::ResetOffsets{group, topic, To::latest, {}, {}}},
+                                 {}});
     }
     now.add(acts, std::move(reset), busy_reason(now, group));
 }
@@ -376,22 +348,20 @@ void add_scale(const Situation& now, const scenario::Client& client, std::vector
             ++running;
     }
     const std::string& name = client.family;
-    Act more = make("scale-up", 0, words("Add an instance of " + name, "再加一个 " + name),
-                    words("The new consumer joins the group and triggers a rebalance.",
-                          "它加入消费者组，分区重新分配。"));
+    Act more = make("scale-up", 0, translations("Add an instance of {}", name),
+                    translations("The new consumer joins the group and triggers a rebalance."));
     add_once(more, {scenario::Scale{name, running + 1}});
     Text why_not;
     if (running >= most)
-        why_not = words("The limit of 100 instances has been reached.", "已经有一百个了。");
+        why_not = translations("The limit of 100 instances has been reached.");
     else if (now.scenario.came.outside &&
              running >= std::ranges::count(now.scenario.clients, name, &scenario::Client::family))
-        why_not = words("A live cluster cannot have more instances than its scenario defines.",
-                        "对外服务的集群只有场景里写明的实例。");
+        why_not =
+            translations("A live cluster cannot have more instances than its scenario defines.");
     now.add(acts, std::move(more), std::move(why_not));
     if (running < 2) return;
-    Act fewer = make("scale-down", 0, words("Remove an instance of " + name, "减少一个 " + name),
-                     words("The last instance shuts down and leaves the group cleanly.",
-                           "最后一个正常退出消费者组。"));
+    Act fewer = make("scale-down", 0, translations("Remove an instance of {}", name),
+                     translations("The last instance shuts down and leaves the group cleanly."));
     add_once(fewer, {scenario::Scale{name, running - 1}});
     now.add(acts, std::move(fewer), {});
 }
@@ -402,7 +372,7 @@ Text undecided_reason(const Situation& now) {
     const auto running =
         std::ranges::count_if(controllers, [&](const auto& one) { return now.is_up(one.id); });
     if (running * 2 > std::ssize(controllers)) return {};
-    return words("This action needs a running controller.", "没有正在运行的控制器来决定。");
+    return translations("This action needs a running controller.");
 }
 
 void add_growth_act(const Situation& now, const std::string& topic, std::vector<Act>& acts) {
@@ -410,9 +380,9 @@ void add_growth_act(const Situation& now, const std::string& topic, std::vector<
     for (const PartitionView& partition : now.view.partitions())
         if (now.view.names().text(partition.partition.topic) == topic) ++partitions;
     Act grow = make(
-        "add-partitions", 0, words("Add a partition to " + topic, "给 " + topic + " 增加一个分区"),
-        words("Keys may map to different partitions from now on. Existing records do not move.",
-              "此后键会重新分布；日志中已有的消息留在原处。"));
+        "add-partitions", 0, translations("Add a partition to {}", topic),
+        translations(
+            "Keys may map to different partitions from now on. Existing records do not move."));
     add_once(grow, {scenario::AddPartitions{topic, partitions + 1}});
     const bool can_place =
         std::ranges::any_of(now.scenario.cluster.brokers, [&](const scenario::Broker& broker) {
@@ -422,14 +392,13 @@ void add_growth_act(const Situation& now, const std::string& topic, std::vector<
     now.add(acts, std::move(grow),
             either(undecided_reason(now),
                    can_place ? Text{}
-                             : words("No broker is available to lead the new partition.",
-                                     "没有 broker 能担任它的 leader。")));
+                             : translations("No broker is available to lead the new partition.")));
 }
 
 void add_removal_act(const Situation& now, const std::string& topic, std::vector<Act>& acts) {
-    Act remove = make("delete-topic", 0, words("Delete topic " + topic, "删除 " + topic),
-                      words("Deletes the topic's records and the offsets committed for it.",
-                            "其中的消息和消费者组在其中提交的偏移量也一并删除。"));
+    Act remove =
+        make("delete-topic", 0, translations("Delete topic {}", topic),
+             translations("Deletes the topic's records and the offsets committed for it."));
     add_once(remove, {scenario::DeleteTopic{topic}});
     now.add(acts, std::move(remove), undecided_reason(now));
 }
@@ -495,9 +464,9 @@ std::vector<Act> acts_on_record(const Situation& now, std::string_view partition
         offset >= replica->log_end)
         return acts;
     Act corrupt =
-        make("disk.corrupt:record", 0, words("Corrupt this record", "损坏这条消息"),
-             words("A bit flips silently on disk. The corruption is found when the record is read.",
-                   "磁盘上有一个比特翻转，没有人收到通知：有人读取时才会发现。"));
+        make("disk.corrupt:record", 0, translations("Corrupt this record"),
+             translations(
+                 "A bit flips silently on disk. The corruption is found when the record is read."));
     add_once(corrupt, {scenario::DiskCorrupt{node_ref(node), *which, offset}});
     now.add(acts, std::move(corrupt), dark_reason(now.node(node), std::string(node)));
     return acts;
@@ -522,27 +491,23 @@ std::vector<Act> acts_on_partition(const Situation& now, std::string_view partit
                 continue;
             const auto isr = partition.isr.view();
             const bool in_sync = std::ranges::find(isr, broker.node_id.value) != isr.end();
-            Act elect =
-                make("elect:" + broker.id, 0,
-                     words("Make " + broker.id + " the leader of " + name,
-                           "让 " + broker.id + " 成为 " + name + " 的 leader"),
-                     in_sync ? words("This replica is in the ISR, so no committed record is lost.",
-                                     "它是同步副本：已提交的消息不会丢失。")
-                             : words("This replica is not in the ISR. The election is unclean, and "
-                                     "records may be lost.",
-                                     "它不是同步副本：这是不干净的选举，消息可能丢失。"));
+            Act elect = make(
+                "elect:" + broker.id, 0, translations("Make {} the leader of {}", broker.id, name),
+                in_sync
+                    ? translations("This replica is in the ISR, so no committed record is lost.")
+                    : translations("This replica is not in the ISR. The election is unclean, and "
+                                   "records may be lost."));
             const core::TopicPartition which{std::string(partition_name.substr(0, slash)),
                                              partition.partition.index};
             add_once(elect, {scenario::Elect{which, node_ref(broker.id), !in_sync}});
             Text why_not;
             if (partition.leader == broker.node_id)
-                why_not = words("This broker is already the leader.", "它已经是 leader。");
+                why_not = translations("This broker is already the leader.");
             else if (!now.is_up(broker.id))
-                why_not = words(broker.id + " is not running.", broker.id + " 没有在运行。");
+                why_not = translations("{} is not running.", broker.id);
             else if (const NodeView* node = now.node(broker.id);
                      node == nullptr || !node->registered || node->fenced)
-                why_not =
-                    words("The controller has fenced this broker.", "控制器已将它屏蔽（fenced）。");
+                why_not = translations("The controller has fenced this broker.");
             else
                 why_not = undecided_reason(now);
             now.add(acts, std::move(elect), std::move(why_not));

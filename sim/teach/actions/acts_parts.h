@@ -1,6 +1,7 @@
 #pragma once
 // The inside of acts_on: what is asked about the cluster, and a list a kind of thing.
 
+#include "sim/language/speech.h"
 #include "sim/teach/actions/acts.h"
 
 #include <cstdint>
@@ -12,7 +13,6 @@
 
 namespace brokerscope::sim {
 
-scenario::Text words(std::string en, std::string zh);
 scenario::NodeRefs node_ref(std::string_view name);
 bool names_one_message(const scenario::MessageFilter& filter);
 scenario::Action lose_message(std::int64_t message, scenario::Notice notice);

@@ -68,9 +68,9 @@ std::optional<Act> drop_act(const Aim& aim, bool is_request, const std::string& 
         now.scenario);
     if (!fault) return std::nullopt;
     Act act{.id = "lose",
-            .title = words(
-                fmt::format("Drop the next {} {} of {}", api, kind, node),
-                fmt::format("丢弃 {} 的下一个 {} {}", node, api, is_request ? "请求" : "响应")),
+            .title = translations(is_request ? msg("Drop the next {} request of {}")
+                                             : msg("Drop the next {} response of {}"),
+                                  api, node),
             .choices = {{"next", {}, fault->action, fault->end}},
             .why_not = now.closed};
     if (act.legal() && aim.rule) act.why_not = aim.rule("lose", "node:" + node);
@@ -124,8 +124,7 @@ std::vector<Tool> tools_for(std::span<const std::string> allowed) {
 }
 
 scenario::Text refuse_in_the_past(std::string_view /*act*/, std::string_view /*entity*/) {
-    return words("A run with real clients can be changed only while it is live.",
-                 "有真实客户端的运行只能在实时状态下操作。");
+    return translations("A run with real clients can be changed only while it is live.");
 }
 
 }  // namespace brokerscope::sim

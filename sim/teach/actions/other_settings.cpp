@@ -1,5 +1,6 @@
 #include "sim/teach/actions/other_settings.h"
 
+#include "sim/language/speech.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 
@@ -70,8 +71,7 @@ private:
 
     void brokers() {
         const std::size_t more = story_.cluster.brokers.size() + 1;
-        add("brokers", {{{"en", "one more broker"}, {"zh", "再加一个 Broker"}}},
-            {fmt::format("cluster.brokers={}", more)});
+        add("brokers", translations("one more broker"), {fmt::format("cluster.brokers={}", more)});
         for (const Offer& offer : of_brokers)
             others(offer, story_.cluster.config, "cluster.config", "");
     }
@@ -84,15 +84,13 @@ private:
                 fmt::format("{}.\"replication.factor\"={}", path, copies)};
         };
         const std::string& name = topic.name;
-        add(name + ".partitions",
-            {{{"en", name + ": one more partition"}, {"zh", name + "：再加一个分区"}}},
+        add(name + ".partitions", translations("{}: one more partition", name),
             set(topic.partitions + 1, topic.replication_factor));
         for (const std::int32_t by : {-1, 1}) {
             const std::int32_t copies = topic.replication_factor + by;
             if (copies < 1 || copies > std::ssize(story_.cluster.brokers)) continue;
             add(fmt::format("{}.copies={}", name, copies),
-                {{{"en", fmt::format("{}: replication.factor={}", name, copies)},
-                  {"zh", fmt::format("{}：replication.factor={}", name, copies)}}},
+                translations("{}: replication.factor={}", name, copies),
                 set(topic.partitions, copies));
         }
     }
@@ -108,8 +106,7 @@ private:
         });
         if (!client.consumer->group().empty())
             add(client.family + ".instances",
-                {{{"en", "one more instance of " + client.family},
-                  {"zh", "再加一个 " + client.family}}},
+                translations("one more instance of {}", client.family),
                 {fmt::format("{}.instances={}", path, instances + 1)});
         for (const Offer& offer : of_consumers)
             others(offer, client.consumer->config, path + ".consumer", client.family);

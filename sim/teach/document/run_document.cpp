@@ -1,8 +1,8 @@
 #include "sim/teach/document/run_document.h"
 
 #include "sim/experiment/rerun/trial.h"
+#include "sim/language/speech.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/speech.h"
 #include "sim/scenario/writer.h"
 #include "sim/scenario/yaml_text.h"
 #include "sim/teach/document/text_edits.h"
@@ -94,10 +94,9 @@ std::expected<scenario::Scenario, std::vector<DocumentError>> load(const RunDocu
                        {.sets = {"faults=" + scenario::flow_list(faults)}, .seed = own->seed});
     if (!whole)
         return std::unexpected(std::vector{DocumentError{
-            .message = Speech(language).fill(
-                "One of your actions does not fit this text: {}. Undo it, or change the text back.",
-                "你的某个操作不适用于这段文本：{}。请撤销该操作，或改回文本。",
-                whole.error().list().front().message)}});
+            .message = Speech(language)(msg("One of your actions does not fit this text: {}. Undo "
+                                            "it, or change the text back."),
+                                        whole.error().list().front().message)}});
     whole->variant = own->variant;
     whole->variants = own->variants;
     return *std::move(whole);

@@ -1,12 +1,12 @@
 #include "sim/teach/document/settings_form.h"
 
 #include "core/base/assert.h"
+#include "sim/language/speech.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/set_path.h"
 #include "sim/scenario/setting_catalog.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/shape.h"
-#include "sim/scenario/speech.h"
 #include "sim/scenario/writer.h"
 #include "sim/scenario/yaml_text.h"
 #include "sim/teach/document/setting_meanings.h"
@@ -67,13 +67,13 @@ public:
     }
 
     SettingsForm build() && {
-        begin(std::string(say_("Cluster", "集群")));
+        begin(say_("Cluster"));
         add_keys(scenario::cluster_shape, "cluster", {"brokers", "controllers", "version"});
         add_kafka(ConfigRole::broker, "cluster.config", story_.cluster.config, {});
         for (const scenario::Topic& topic : story_.cluster.topics) add_topic(topic);
         for (std::string last; const scenario::Client& client : story_.clients)
             if (std::exchange(last, client.family) != client.family) add_client(client);
-        begin(std::string(say_("Run", "运行")));
+        begin(say_("Run"));
         add_keys(scenario::scenario_shape, "", {"seed", "duration", "until", "expect"});
         std::erase_if(form_.sections, [](const SettingSection& one) { return one.fields.empty(); });
         return std::move(form_);
@@ -86,7 +86,7 @@ private:
 
     void add_topic(const scenario::Topic& topic) {
         const std::string path = below("cluster.topics", topic.name);
-        begin(say_.fill("Topic {}", "主题 {}", topic.name), path);
+        begin(say_("Topic {}", topic.name), path);
         add_keys(*shape_below(scenario::cluster_shape, "topics").value, path,
                  {"partitions", "replication.factor", "replicas"});
         add_kafka(ConfigRole::topic, path + ".config", topic.config, {});
@@ -95,8 +95,8 @@ private:
     void add_client(const scenario::Client& client) {
         const Shape& shape = *scenario::client_list_shape.value;
         const std::string path = below("clients", client.family);
-        begin(client.consumer ? say_.fill("Consumer {}", "消费者 {}", client.family)
-                              : say_.fill("Producer {}", "生产者 {}", client.family),
+        begin(client.consumer ? say_("Consumer {}", client.family)
+                              : say_("Producer {}", client.family),
               path);
         if (client.producer) {
             add_kafka(ConfigRole::producer, path + ".producer", client.producer->config,
@@ -231,8 +231,7 @@ std::expected<RunDocument, std::string> with_new_part(const RunDocument& documen
                    : story->client(one) != nullptr ||
                          std::ranges::count(story->clients, one, &scenario::Client::family) > 0;
     };
-    if (is_taken(name))
-        return std::unexpected(say.fill("The name {} is taken.", "名称 {} 已被使用。", name));
+    if (is_taken(name)) return std::unexpected(say("The name {} is taken.", name));
     constexpr std::array stems{"topic", "producer", "consumer"};
     for (int number = 1; name.empty() || is_taken(name); ++number)
         name = fmt::format("{}-{}", stems[std::to_underlying(part)], number);
@@ -241,8 +240,7 @@ std::expected<RunDocument, std::string> with_new_part(const RunDocument& documen
             document, fmt::format("{}={{partitions: 1, replication.factor: {}}}",
                                   below("cluster.topics", name),
                                   std::min<std::size_t>(story->cluster.initial_brokers(), 3)));
-    if (story->cluster.topics.empty())
-        return std::unexpected(std::string(say("Add a topic first.", "请先添加主题。")));
+    if (story->cluster.topics.empty()) return std::unexpected(say("Add a topic first."));
     const std::string topic = scenario::yaml_scalar(story->cluster.topics.back().name);
     const std::string path = below("clients", name);
     if (part == NewPart::producer)

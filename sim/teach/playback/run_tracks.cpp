@@ -1,7 +1,7 @@
 #include "sim/teach/playback/run_tracks.h"
 
+#include "sim/language/speech.h"
 #include "sim/scenario/forms.h"
-#include "sim/scenario/speech.h"
 #include "sim/tell/scene/timeline.h"
 
 #include <algorithm>
@@ -104,7 +104,7 @@ private:
     void end_leadership(trace::Name node) {
         if (node != leader_) return;
         leader_.reset();
-        begin_span(std::string(say_("no leader", "没有 Leader")), true);
+        begin_span(say_("no leader"), true);
     }
 
     void begin_span(std::string label, bool is_outage) {

@@ -30,22 +30,19 @@ public:
         pad_.sketch.line({0, 0.5}, {pad_.list.size.width, 0.5}, {theme_.hairline, 1});
         pad_.sketch.begin(scene::EntityKind::time, "track-time",
                           {row_.x, 0, row_.width, TracksView::height},
-                          pad_.say("time axis of the tracks", "轨道的时间轴"),
+                          pad_.say("time axis of the tracks"),
                           scene::clock_text(from_) + " – " + scene::clock_text(from_ + span_));
         pad_.sketch.end();
         paint_axis(is_zoomed);
-        begin_row("faults", pad_.say("Faults and problems", "故障和问题"),
-                  labels_of(tracks.faults));
+        begin_row("faults", pad_.say("Faults and problems"), labels_of(tracks.faults));
         paint_spans(tracks.faults, theme_.hairline, playhead.recording().harms());
         const scene::Rect faults_row = row_;
-        begin_row("leaders", pad_.say("Leader of {}", "{} 的 Leader", tracks.partition),
-                  labels_of(tracks.leaders));
+        begin_row("leaders", pad_.say("Leader of {}", tracks.partition), labels_of(tracks.leaders));
         paint_spans(tracks.leaders, theme_.follower);
         if (!tracks.group.empty())
-            paint_series("lag", pad_.say("Lag of {}", "{} 的积压", tracks.group), tracks.lag,
-                         false);
+            paint_series("lag", pad_.say("Lag of {}", tracks.group), tracks.lag, false);
         if (!tracks.latency.empty())
-            paint_series("latency", pad_.say("Produce latency", "发送延迟"), tracks.latency, true);
+            paint_series("latency", pad_.say("Produce latency"), tracks.latency, true);
         const double x = x_of(playhead.time());
         pad_.sketch.box({x - 1.5, track_height - 4, 3, TracksView::height - track_height + 2}, 1.5,
                         {theme_.attention}, {theme_.ink, 1});
@@ -78,12 +75,12 @@ private:
         pad_.button({12, 2, 28, 18}, {.id = "tracks-out",
                                       .text = "−",
                                       .look = Button::Look::flat,
-                                      .name = pad_.say("Zoom the tracks out", "缩小轨道"),
+                                      .name = pad_.say("Zoom the tracks out"),
                                       .is_enabled = is_zoomed});
         pad_.button({42, 2, 28, 18}, {.id = "tracks-in",
                                       .text = "+",
                                       .look = Button::Look::flat,
-                                      .name = pad_.say("Zoom the tracks in", "放大轨道"),
+                                      .name = pad_.say("Zoom the tracks in"),
                                       .is_enabled = span_ > axis_min});
         constexpr double label = 90;
         const double least = static_cast<double>(span_.ns) * label / row_.width;
@@ -166,9 +163,9 @@ private:
             }
         }
         const std::int64_t peak = std::max<std::int64_t>(std::ranges::max(bars), 0);
-        const std::string top = pad_.say(
-            "up to {}", "最高 {}",
-            is_latency ? stage::duration_text(core::Duration{peak}) : std::to_string(peak));
+        const std::string top =
+            pad_.say("up to {}", is_latency ? stage::duration_text(core::Duration{peak})
+                                            : std::to_string(peak));
         begin_row(id, name, top);
         for (std::size_t first = 0, end = 1; first < bars.size(); first = end++) {
             while (end < bars.size() && bars[end] == bars[first]) ++end;

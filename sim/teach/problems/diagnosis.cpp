@@ -3,9 +3,9 @@
 #include "core/base/assert.h"
 #include "sim/experiment/rerun/trial.h"
 #include "sim/judge/trace/packed_event.h"
+#include "sim/language/speech.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/speech.h"
 #include "sim/scenario/writer.h"
 
 #include <algorithm>
@@ -44,15 +44,14 @@ std::optional<TestedFix> best_fix(const Explanation& explanation, const scenario
     // The table starts with the original, and ends with a row for each change.
     ASSERT(explanation.reruns.size() > explanation.tried.size());
     const RerunRow& row = explanation.reruns[explanation.reruns.size() - explanation.tried.size()];
-    TestedFix fix{.name = row.label,
-                  .result = say.fill("Tested with the same faults: {} goes from {} to {}",
-                                     "已用同样的故障验证：{} 从 {} 变为 {}", explanation.measure,
-                                     explanation.reruns.front().harm_text, row.harm_text),
-                  .settings = best.settings};
+    TestedFix fix{
+        .name = row.label,
+        .result = say("Tested with the same faults: {} goes from {} to {}", explanation.measure,
+                      explanation.reruns.front().harm_text, row.harm_text),
+        .settings = best.settings};
     if (row.total > 0)
-        fix.result += say.fill(", and {} of {} records are delivered",
-                               "，{1} 条消息中有 {0} 条送达", row.delivered, row.total);
-    fix.result += say(".", "。");
+        fix.result += say(", and {} of {} records are delivered", row.delivered, row.total);
+    fix.result += say(".");
     if (best.variant) {
         const auto variant =
             std::ranges::find(variants, *best.variant, &scenario::Scenario::variant);

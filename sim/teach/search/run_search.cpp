@@ -1,10 +1,10 @@
 #include "sim/teach/search/run_search.h"
 
 #include "sim/experiment/fault_search/fault_sweep.h"
+#include "sim/language/speech.h"
 #include "sim/run/run.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/speech.h"
 
 #include <fmt/format.h>
 
@@ -63,10 +63,9 @@ std::expected<RunSearch, std::string> RunSearch::start(const Recording& recordin
                                                        const GoOn& go_on) {
     const Speech say(language);
     if (recording.was_served())
-        return std::unexpected(std::string(
+        return std::unexpected(
             say("A run with real clients cannot be repeated. brokerscope crash-test searches for "
-                "their failures.",
-                "有真实客户端的运行无法重跑。请用 brokerscope crash-test 搜索它们的故障。")));
+                "their failures."));
     auto story = scenario::load(
         recording.save(), "the search",
         {.sets = {"expect=null", fmt::format("expect={{guarantee: {}}}", question.guarantee)}});
@@ -79,11 +78,10 @@ std::expected<RunSearch, std::string> RunSearch::start(const Recording& recordin
         is_failure(alone.fate) && std::erase_if(story->faults, is_injected_failure) > 0;
     if (omits) alone = outcome_alone(*story, go_on);
     if (is_failure(alone.fate))
-        return std::unexpected(say.fill(
-            "This run does not show {0} even without faults, so there is nothing to search "
-            "for: {1}.",
-            "即使没有故障，这次运行也不满足 {0}，所以无需搜索：{1}。", question.guarantee,
-            alone.example.empty() ? alone.what : alone.example));
+        return std::unexpected(
+            say("This run does not show {0} even without faults, so there is nothing to search "
+                "for: {1}.",
+                question.guarantee, alone.example.empty() ? alone.what : alone.example));
     const std::vector<FaultModel> models = models_for(*story, question.has_all_models);
     auto space = SearchSpace::survey(*std::move(story), models, question.workers, go_on);
     if (!space) return std::unexpected(space.error());
@@ -121,19 +119,15 @@ std::string RunSearch::headline(std::string_view language) const {
     const std::uint64_t total = swept_.search.default_seeds;
     const std::string& guarantee = question_.guarantee;
     const std::uint64_t violated = tally().fates[std::to_underlying(Fate::not_as_expected)];
-    if (violated > 0)
-        return say.fill("{0} fails in {1} of {2} runs", "{0} 在 {2} 次运行中失败了 {1} 次",
-                        guarantee, violated, runs);
+    if (violated > 0) return say("{0} fails in {1} of {2} runs", guarantee, violated, runs);
     if (tally().failures() > 0)
-        return say.fill("{0} could not be checked in {1} of {2} runs",
-                        "{2} 次运行中有 {1} 次无法检查 {0}", guarantee, tally().failures(), runs);
+        return say("{0} could not be checked in {1} of {2} runs", guarantee, tally().failures(),
+                   runs);
     if (runs < total)
-        return say.fill("No violation of {0} so far, in {1} of {2} runs",
-                        "已完成 {2} 次运行中的 {1} 次，尚未违反 {0}", guarantee, runs, total);
+        return say("No violation of {0} so far, in {1} of {2} runs", guarantee, runs, total);
     if (tally().coverage.tried.runs_with_faults == 0)
-        return std::string(say("No fault could be added, so the search proves nothing",
-                               "无法注入任何故障，所以这次搜索不能说明问题"));
-    return say.fill("No violation of {0} in {1} runs", "{1} 次运行都没有违反 {0}", guarantee, runs);
+        return say("No fault could be added, so the search proves nothing");
+    return say("No violation of {0} in {1} runs", guarantee, runs);
 }
 
 SearchReport RunSearch::report(std::string_view language) const {
@@ -148,12 +142,10 @@ SearchReport RunSearch::report(std::string_view language) const {
                         .table = coverage_table(tally().coverage.tried, language)};
     if (tally().coverage.unguaranteed.contains(question_.guarantee) && !report.has_failed)
         report.sentences.insert(report.sentences.begin(),
-                                std::string(say("The settings do not guarantee it, though.",
-                                                "但这些配置并不能保证它。")));
+                                say("The settings do not guarantee it, though."));
     if (omits_failures_)
         report.sentences.emplace_back(
-            say("The run's own faults were left out, because it already fails with them.",
-                "这次运行自己的故障已被去掉，因为带着它们本来就会失败。"));
+            say("The run's own faults were left out, because it already fails with them."));
     const bool has_storms = std::ranges::any_of(tally().coverage.tried.cells, [](const auto& cell) {
         return cell.first.faults == "storms";
     });
@@ -163,9 +155,8 @@ SearchReport RunSearch::report(std::string_view language) const {
     // Such a run is in no cell.
     for (const auto& [what, finding] : tally().findings)
         if (finding.fate == Fate::died)
-            report.sentences.push_back(say.fill("Brokerscope failed in the run with seed {}: {}.",
-                                                "Brokerscope 在种子为 {} 的运行中出错：{}。",
-                                                finding.seeds.front(), what));
+            report.sentences.push_back(say("Brokerscope failed in the run with seed {}: {}.",
+                                           finding.seeds.front(), what));
     return report;
 }
 

@@ -2,9 +2,9 @@
 
 #include "core/base/printable.h"
 #include "sim/experiment/rerun/trial.h"
+#include "sim/language/speech.h"
 #include "sim/run/run.h"
 #include "sim/scenario/forms.h"
-#include "sim/scenario/speech.h"
 #include "sim/scenario/utf8.h"
 
 #include <fmt/format.h>
@@ -28,33 +28,30 @@ FoundRecord found_in(const Recording& recording, const RecordRow& row, const Rec
                       .event = row.decided != trace::no_event     ? row.decided
                                : row.delivered != trace::no_event ? row.delivered
                                                                   : row.sent};
-    if (content.key) found.text += say.fill("key {}, ", "键 {}，", brief(*content.key));
-    if (content.value) found.text += say.fill("value {}, ", "值 {}，", brief(*content.value));
+    if (content.key) found.text += say("key {}, ", brief(*content.key));
+    if (content.value) found.text += say("value {}, ", brief(*content.value));
     if (row.partition >= 0) found.partition = fmt::format("{}/{}", entry.topic, row.partition);
-    found.text += row.offset.value >= 0 ? say.fill("{} at offset {}", "{} 的偏移量 {}",
-                                                   found.partition, row.offset.value)
-                                        : std::string(say("in no log", "不在任何日志里"));
+    found.text += row.offset.value >= 0 ? say("{} at offset {}", found.partition, row.offset.value)
+                                        : say("in no log");
     // In the order of `RecordClass`.
-    static constexpr Bilingual ends[] = {{"processed once", "处理了一次"},
-                                         {"processed more than once", "处理了多次"},
-                                         {"failed", "失败"},
-                                         {"aborted", "已中止"},
-                                         {"dropped", "被丢弃"},
-                                         {"lost", "丢失"},
-                                         {"skipped", "被跳过"},
-                                         {"removed", "已删除"},
-                                         {"waiting", "等待中"},
-                                         {"processing not observed", "无法观察到处理"},
-                                         {"processed, but withdrawn", "已处理，但被撤回"}};
+    static constexpr Translatable ends[] = {msg("processed once"),
+                                            msg("processed more than once"),
+                                            msg("failed"),
+                                            msg("aborted"),
+                                            msg("dropped"),
+                                            msg("lost"),
+                                            msg("skipped"),
+                                            msg("removed"),
+                                            msg("waiting"),
+                                            msg("processing not observed"),
+                                            msg("processed, but withdrawn")};
     static_assert(std::size(ends) == record_class_names.size());
     const bool is_only_written = entry.work == AccountEntry::Work::written && is_delivered(row.end);
     if (is_only_written && row.end == RecordEnd::once) return found;
-    const std::string_view end =
-        is_only_written && row.end == RecordEnd::repeated
-            ? say("written more than once", "写入了多次")
-            : ends[std::to_underlying(class_of(row.end))].in(say.language());
-    found.text += entry.reader.empty() ? say.fill(": {}", "：{}", end)
-                                       : say.fill(": {} ({})", "：{}（{}）", end, entry.reader);
+    const std::string end = is_only_written && row.end == RecordEnd::repeated
+                                ? say("written more than once")
+                                : say(ends[std::to_underlying(class_of(row.end))]);
+    found.text += entry.reader.empty() ? say(": {}", end) : say(": {} ({})", end, entry.reader);
     return found;
 }
 
@@ -105,15 +102,12 @@ FoundRecords find_records(const Recording& recording, const std::string& text,
     FoundRecords& result = found[best];
     result.summary =
         counts[best] > FoundRecords::listed_max
-            ? say.fill("The first {0} of {1} matches", "{1} 个匹配中的前 {0} 个",
-                       FoundRecords::listed_max, counts[best])
+            ? say("The first {0} of {1} matches", FoundRecords::listed_max, counts[best])
         : counts[best] > 0
-            ? say.fill("{0} match{1}", "{0} 个匹配", counts[best], counts[best] == 1 ? "" : "es")
-            : std::string(
-                  run ? say("No record has this in its key or value.", "没有消息的键或值包含它。")
-                      : say("No record has this key. A recording of real clients can be "
-                            "searched only for whole keys.",
-                            "没有消息使用这个键。真实客户端的录制只能按完整的键查找。"));
+            ? say("{0} match{1}", counts[best], counts[best] == 1 ? "" : "es")
+            : std::string(run ? say("No record has this in its key or value.")
+                              : say("No record has this key. A recording of real clients can be "
+                                    "searched only for whole keys."));
     return std::move(result);
 }
 

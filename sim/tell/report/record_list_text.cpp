@@ -1,6 +1,6 @@
 #include "sim/tell/report/record_list_text.h"
 
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 #include "sim/tell/report/account_text.h"
 #include "sim/tell/report/csv_field.h"
 
@@ -40,18 +40,16 @@ Outcomes outcomes_at(const RunRecords& run, core::trace::EventId moment, const S
         if (row.end == RecordEnd::unsent || row.origin.number.value == 0) return;
         const AccountEntry& entry = run.account[row.entry];
         std::string text = class_of(row.end) == RecordClass::waiting
-                               ? std::string(say("waiting", "等待中"))
+                               ? say("waiting")
                                : end_text(entry, row.end, 1, say.language());
         if (run.account.size() > 1 && row.end != RecordEnd::lost)
-            text = say.fill("{}: {}", "{}：{}", entry.reader.empty() ? entry.topic : entry.reader,
-                            text);
+            text = say("{}: {}", entry.reader.empty() ? entry.topic : entry.reader, text);
         add(row.origin, std::move(text));
     });
     for (const Harm& harm : run.list.harms()) {
         if (harm.since > moment) break;
-        if (harm.kind == Harm::Kind::written_twice)
-            add(harm.origin, std::string(say("twice in the log", "日志中有两份")));
-        if (harm.is_reordering()) add(harm.origin, std::string(say("out of order", "乱序")));
+        if (harm.kind == Harm::Kind::written_twice) add(harm.origin, say("twice in the log"));
+        if (harm.is_reordering()) add(harm.origin, say("out of order"));
     }
     return outcomes;
 }
@@ -84,8 +82,8 @@ std::vector<RecordDifference> differences_between(const RunRecords& first,
     Outcomes other = outcomes_at(second, second_moment, say);
     for (const auto& record : other | std::views::keys) one[record];
     const auto text_of = [&](const std::vector<std::string>& parts) {
-        if (parts.empty()) return std::string(say("not sent", "未发送"));
-        return fmt::format("{}", fmt::join(parts, say(", ", "，")));
+        if (parts.empty()) return say("not sent");
+        return fmt::format("{}", fmt::join(parts, say(msg("between clauses", ", "))));
     };
     std::vector<RecordDifference> differences;
     for (const auto& [record, parts] : one)

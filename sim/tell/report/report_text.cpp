@@ -2,8 +2,8 @@
 
 #include "sim/tell/report/report_text.h"
 #include "core/base/printable.h"
+#include "sim/language/speech.h"
 #include "sim/scenario/metric_names.h"
-#include "sim/scenario/speech.h"
 #include "sim/tell/report/account_text.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/figure_words.h"
@@ -55,14 +55,14 @@ private:
 
 std::string seconds_text(std::int64_t ns) { return thousandths_text(ns / 1'000'000) + " s"; }
 
-std::string_view in_chinese(RunVerdict verdict) {
+Translatable word_for(RunVerdict verdict) {
     switch (verdict) {
-        case RunVerdict::as_expected: return "符合预期";
-        case RunVerdict::not_as_expected: return "不符合预期";
-        case RunVerdict::vacuous: return "无效：有故障什么也没影响到";
-        case RunVerdict::invariant_broken: return "不变量被破坏";
-        case RunVerdict::incomplete: return "未完成";
-        case RunVerdict::inconclusive: return "无法判定";
+        case RunVerdict::as_expected: return msg("a verdict", "as-expected");
+        case RunVerdict::not_as_expected: return msg("a verdict", "not-as-expected");
+        case RunVerdict::vacuous: return msg("a verdict", "vacuous");
+        case RunVerdict::invariant_broken: return msg("a verdict", "invariant-broken");
+        case RunVerdict::incomplete: return msg("a verdict", "incomplete");
+        case RunVerdict::inconclusive: return msg("a verdict", "inconclusive");
     }
     UNREACHABLE("a verdict without a word");
 }
@@ -85,15 +85,12 @@ void add_header(const Report& report, const Speech& say, std::string_view langua
     page.line(fmt::format("{}  {}", report.variant.empty() ? "" : " · " + report.variant,
                           report.title.in(language)));
     if (report.kafka != core::default_release)
-        page.add(say.fill("Kafka {}, ", "Kafka {}，", core::to_string(report.kafka)), Tone::dim);
-    page.add(say.fill("seed {}, {} of virtual time", "种子 {}，虚拟时间 {}", report.seed,
-                      seconds_text(report.virtual_time_ns)),
+        page.add(say("Kafka {}, ", core::to_string(report.kafka)), Tone::dim);
+    page.add(say("seed {}, {} of virtual time", report.seed, seconds_text(report.virtual_time_ns)),
              Tone::dim);
     // Without a recording nothing was counted.
     if (report.events > 0)
-        page.add(say.fill(", {} events, trace {:016x}", "，{} 个事件，轨迹 {:016x}", report.events,
-                          report.trace_hash),
-                 Tone::dim);
+        page.add(say(", {} events, trace {:016x}", report.events, report.trace_hash), Tone::dim);
     page.line();
     page.line();
 }
@@ -111,50 +108,45 @@ void add_clients(const Report& report, const Speech& say, ReportPage& page) {
         const Counts& counts = row.counts;
         page.add(fmt::format("  {:<12} ", row.name));
         if (row.produces) {
-            page.add(say.fill("sent {}, acknowledged {}", "发送 {}，已确认 {}", counts.sent,
-                              counts.acked));
-            const auto add = [&](std::int64_t count, std::string_view en, std::string_view zh) {
-                if (count > 0) page.add(fmt::format("{} {}", say(en, zh), count));
+            page.add(say("sent {}, acknowledged {}", counts.sent, counts.acked));
+            const auto add = [&](std::int64_t count, Translatable pattern) {
+                if (count > 0) page.add(say(pattern, count));
             };
-            add(counts.failed, ", failed", "，失败");
-            add(counts.unknown, ", outcome unknown", "，结果未知");
-            add(counts.retries, ", batch retries", "，重发批次");
-            add(counts.alarms, ", alarms", "，报警");
-            if (row.is_real) add(counts.polled, ", polled", "，读取");
+            add(counts.failed, msg(", failed {}"));
+            add(counts.unknown, msg(", outcome unknown {}"));
+            add(counts.retries, msg(", batch retries {}"));
+            add(counts.alarms, msg(", alarms {}"));
+            if (row.is_real) add(counts.polled, msg(", polled {}"));
         } else {
-            page.add(say.fill("polled {}", "读取 {}", counts.polled));
-            if (!row.is_real) page.add(say.fill(", processed {}", "，处理 {}", counts.processed));
+            page.add(say("polled {}", counts.polled));
+            if (!row.is_real) page.add(say(", processed {}", counts.processed));
         }
-        if (!row.stopped_by.empty())
-            page.add(say.fill("; stopped after {}", "；因 {} 停止", row.stopped_by), Tone::bad);
+        if (!row.stopped_by.empty()) page.add(say("; stopped after {}", row.stopped_by), Tone::bad);
         page.line();
     }
 }
 
 void add_faults(const Report& report, const Speech& say, ReportPage& page) {
     if (report.faults.empty()) return;
-    page.heading(say("faults", "故障"));
+    page.heading(say("faults"));
     for (const FaultRow& row : report.faults) {
         std::string touched;
-        const auto add = [&](std::int64_t count, std::string_view one, std::string_view many,
-                             std::string_view zh) {
+        const auto add = [&](std::int64_t count, Translatable one, Translatable many) {
             if (count == 0) return;
-            touched += fmt::format("{}{} {}", touched.empty() ? "" : say(", ", "，"), count,
-                                   say(count == 1 ? one : many, zh));
+            touched += fmt::format("{}{}", touched.empty() ? "" : say(msg("between clauses", ", ")),
+                                   say(count == 1 ? one : many, count));
         };
-        add(row.messages, "message", "messages", "条报文");
-        add(row.bytes, "byte", "bytes", "字节");
-        add(row.processes, "process", "processes", "个进程");
-        add(row.connections, "connection", "connections", "个连接");
-        const std::string fired =
-            say.fill("  {:<18} fired {}", "  {:<18} 触发 {}", name_of(row), say.times(row.fired));
+        add(row.messages, msg("{} message"), msg("{} messages"));
+        add(row.bytes, msg("{} byte"), msg("{} bytes"));
+        add(row.processes, msg("{} process"), msg("{} processes"));
+        add(row.connections, msg("{} connection"), msg("{} connections"));
+        const std::string fired = say("  {:<18} fired {}", name_of(row), say.times(row.fired));
         if (row.vacuous())
-            page.line(say.fill("{}, affected nothing", "{}，什么也没影响到", fired), Tone::bad);
+            page.line(say("{}, affected nothing", fired), Tone::bad);
         else
-            page.line(say.fill("{}, affected {}", "{}，影响 {}", fired, touched));
+            page.line(say("{}, affected {}", fired, touched));
         if (row.is_cut_short)
-            page.line(say("    cut short: the run settled before its `for` or `until` was reached",
-                          "    提前结束：还没到 `for` 或 `until`，运行就进入了收尾阶段"),
+            page.line(say("    cut short: the run settled before its `for` or `until` was reached"),
                       Tone::bad);
     }
 }
@@ -162,18 +154,16 @@ void add_faults(const Report& report, const Speech& say, ReportPage& page) {
 std::string witness_text(const CheckRow::Seen& seen, const Speech& say) {
     std::string text;
     for (const std::string& record : seen.records)
-        text += fmt::format("{}{}", text.empty() ? "" : say(" and ", " 和 "), record);
+        text += fmt::format("{}{}", text.empty() ? "" : say(" and "), record);
     if (!seen.first_partition.empty() && seen.offsets.size() == 2) {
-        text += say.fill(" in {} at offset {} and {} at offset {}",
-                         "，位于 {} 的偏移量 {} 和 {} 的偏移量 {}", seen.first_partition,
-                         seen.offsets.front(), seen.partition, seen.offsets.back());
+        text += say(" in {} at offset {} and {} at offset {}", seen.first_partition,
+                    seen.offsets.front(), seen.partition, seen.offsets.back());
     } else if (!seen.offsets.empty()) {
         std::string offsets;
         for (const std::int64_t offset : seen.offsets)
             offsets += fmt::format("{}{}", offsets.empty() ? "" : ", ", offset);
-        text += say.fill("{}{} at {} {}", "{}{} 的{} {}",
-                         text.empty() ? "" : say(" in ", "，位于 "), seen.partition,
-                         say(seen.offsets.size() == 1 ? "offset" : "offsets", "偏移量"), offsets);
+        text += say("{}{} at {} {}", text.empty() ? "" : say(" in "), seen.partition,
+                    say(seen.offsets.size() == 1 ? msg("offset") : msg("offsets")), offsets);
     }
     if (seen.event) text += fmt::format("  #{}", *seen.event);
     return text;
@@ -210,7 +200,7 @@ void add_result(Mark mark, std::string_view name, std::string_view found, std::s
 
 void add_guarantees(const Report& report, const Speech& say, std::string_view language,
                     ReportPage& page) {
-    if (!report.guarantees.empty()) page.heading(say("guarantees", "保证"));
+    if (!report.guarantees.empty()) page.heading(say("guarantees"));
     for (const GuaranteeRow& row : report.guarantees) {
         Mark mark = row.status == Status::not_judged ? Mark::not_judged
                                                      : mark_of(row.status == Status::held);
@@ -231,20 +221,15 @@ std::string found_text(const FigureRow& row) {
 std::string standard_of(const CheckRow& row, const Speech& say) {
     const std::string reason = in_words(row.reason, say.language());
     std::string expected =
-        row.expected ? say.fill("expected {}", "预期 {}", scenario::to_string(*row.expected)) : "";
-    const std::string before = row.expected ? expected + std::string(say("; ", "；")) : "";
-    if (row.status == Status::not_judged)
-        return before + say.fill("not judged, because {}", "无法判定，因为{}", reason);
+        row.expected ? say("expected {}", scenario::to_string(*row.expected)) : "";
+    const std::string before = row.expected ? expected + say("; ") : "";
+    if (row.status == Status::not_judged) return before + say("not judged, because {}", reason);
     if (row.found == 0 && row.holds && !row.reason.because.empty())
-        return before + say.fill("held in this run; not guaranteed, because {}",
-                                 "本次运行成立；但不保证，因为{}", reason);
+        return before + say("held in this run; not guaranteed, because {}", reason);
     if (row.expected && (row.holds || row.found == 0)) return expected;
-    if (!row.promise.given)
-        return before + say.fill("not guaranteed, because {}", "不保证，因为{}", reason);
-    if (!row.configured.given)
-        return before + std::string(say("nothing that happened in this run allows this",
-                                        "本次运行中没有任何事件允许这一结果"));
-    return before + say.fill("guaranteed: {}", "有保证：{}", in_words(row.promise, say.language()));
+    if (!row.promise.given) return before + say("not guaranteed, because {}", reason);
+    if (!row.configured.given) return before + say("nothing that happened in this run allows this");
+    return before + say("guaranteed: {}", in_words(row.promise, say.language()));
 }
 
 /// If violations are allowed for different reasons, shows one for each, and returns true.
@@ -262,9 +247,8 @@ bool add_reasons(const CheckRow& row, const Speech& say, ReportPage& page) {
     }
     if (reasons.size() < 2) return false;
     for (const auto& [kind, count] : reasons)
-        page.line(say.fill("             {}  ({} of this kind: {})",
-                           "             {}  （这类共 {} 处：{}）", witness_text(kind->first, say),
-                           count, in_words(kind->promise, say.language())),
+        page.line(say("             {}  ({} of this kind: {})", witness_text(kind->first, say),
+                      count, in_words(kind->promise, say.language())),
                   Tone::dim);
     return true;
 }
@@ -276,13 +260,11 @@ void add_check(const CheckRow& row, const Speech& say, ReportPage& page) {
     for (std::size_t i = 0; i < shown; ++i)
         page.line("             " + witness_text(row.witnesses[i], say), Tone::dim);
     const std::int64_t more = row.found - static_cast<std::int64_t>(shown);
-    if (more > 0 && shown > 0)
-        page.line(say.fill("             and {} more", "             还有 {} 处", more), Tone::dim);
+    if (more > 0 && shown > 0) page.line(say("             and {} more", more), Tone::dim);
     std::int64_t allowed = 0;
     for (const CheckRow::Kind& kind : row.kinds) allowed += kind.promise.given ? 0 : kind.count;
     if (allowed > 0 && allowed < row.found)
-        page.line(say.fill("             allowed: {}; not allowed: {}",
-                           "             允许：{}；不允许：{}", allowed, row.found - allowed),
+        page.line(say("             allowed: {}; not allowed: {}", allowed, row.found - allowed),
                   Tone::dim);
 }
 
@@ -296,9 +278,9 @@ public:
     }
     void print(const Speech& say, ReportPage& page) const {
         for (const auto& [reason, names] : lines_)
-            page.line(say.fill(
-                "       ??  {}: not judged, because {}", "       ??  {}：无法判定，因为{}",
-                fmt::format("{}", fmt::join(names, ", ")), in_words(reason, say.language())));
+            page.line(say("       ??  {}: not judged, because {}",
+                          fmt::format("{}", fmt::join(names, ", ")),
+                          in_words(reason, say.language())));
     }
 
 private:
@@ -307,7 +289,7 @@ private:
 };
 
 void add_checks(const Report& report, const Speech& say, bool verbose, ReportPage& page) {
-    page.heading(say("checks", "检查"));
+    page.heading(say("checks"));
     std::int64_t quiet = 0;
     UnjudgedList unjudged;
     for (const CheckRow& row : report.checks) {
@@ -321,22 +303,18 @@ void add_checks(const Report& report, const Speech& say, bool verbose, ReportPag
     }
     unjudged.print(say, page);
     if (quiet > 0)
-        page.line(
-            say.fill("           {} more {} found nothing", "           另外 {} {}没有发现问题",
-                     quiet, say(quiet == 1 ? "check" : "checks", "项检查")),
-            Tone::dim);
+        page.line(say(quiet == 1 ? msg("           {} more check found nothing")
+                                 : msg("           {} more checks found nothing"),
+                      quiet),
+                  Tone::dim);
     for (const FigureRow& row : report.figures)
         add_result(row.is_judged ? mark_of(row.holds) : Mark::not_judged, name_of(row),
                    found_text(row),
-                   say.fill("expected {}{}", "预期 {}{}", scenario::to_string(row.expected),
-                            row.is_judged ? ""
-                                          : say("; not judged, because nothing was measured",
-                                                "；无法判定，因为没有测到数据")),
+                   say("expected {}{}", scenario::to_string(row.expected),
+                       row.is_judged ? "" : say("; not judged, because nothing was measured")),
                    page);
     for (const std::string& kind : report.not_reached)
-        page.line(say.fill("       NO  {} was expected but never happened",
-                           "       NO  {} 应当发生，却没有发生", kind),
-                  Tone::bad);
+        page.line(say("       NO  {} was expected but never happened", kind), Tone::bad);
 }
 
 void add_invariants(const Report& report, const Speech& say, ReportPage& page) {
@@ -346,16 +324,13 @@ void add_invariants(const Report& report, const Speech& say, ReportPage& page) {
         if (row.status == Status::not_judged) unjudged.add(row.name, row.reason);
         if (row.status == Status::held && !row.first) ++held;
         if (!row.first) continue;
-        page.line(
-            say.fill("  {} violated {}, first at #{}, {}: {}", "  {} 被破坏 {}，首次在 #{}，{}：{}",
-                     row.name, say.times(row.broken), row.first->event.value,
-                     seconds_text(row.first->time.ns), row.first->what),
-            row.allowed ? Tone::plain : Tone::bad);
+        page.line(say("  {} violated {}, first at #{}, {}: {}", row.name, say.times(row.broken),
+                      row.first->event.value, seconds_text(row.first->time.ns), row.first->what),
+                  row.allowed ? Tone::plain : Tone::bad);
     }
     unjudged.print(say, page);
     page.line(
-        say.fill("           {} of {} invariants held at every event",
-                 "           {} / {} 个不变量在每个事件上都成立", held, report.invariants.size()),
+        say("           {} of {} invariants held at every event", held, report.invariants.size()),
         Tone::dim);
 }
 
@@ -364,19 +339,19 @@ void add_comparisons(const Report& report, const Speech& say, std::string_view l
                      ReportPage& page) {
     if (report.beside.empty()) return;
     TextTable table(2);
-    table.add({"", "", std::string(say("this run", "本次")), std::string(say("variant", "变体"))});
+    table.add({"", "", say("this run"), say("variant")});
     for (const BesideRow& row : report.beside) {
         const std::string title = row.title.in(language);
         table.add({title.empty() ? row.variant : title, figure_words(plain(row.figure), language),
                    value_text(row.figure, row.here), value_text(row.figure, row.there),
                    factor_text(row.there, row.here)});
     }
-    page.heading(say("compared with the variants", "与变体相比"));
+    page.heading(say("compared with the variants"));
     page.table(table);
 }
 
 void add_metrics(const Report& report, const Speech& say, ReportPage& page) {
-    page.heading(say("metrics", "指标"));
+    page.heading(say("metrics"));
     // The cluster's own topics have fifty partitions: JSON has them.
     for (const auto& [name, value] : report.metrics)
         if (!name.starts_with("unavailable.__")) page.line(fmt::format("  {:<34} {}", name, value));
@@ -385,39 +360,33 @@ void add_metrics(const Report& report, const Speech& say, ReportPage& page) {
 void add_verdict(const Report& report, const Speech& say, ReportPage& page) {
     if (report.nobody_connected) {
         page.line();
-        page.line(say("No real client connected, so this run says nothing about your program.",
-                      "没有真实客户端连接，所以这次运行不能说明你的程序是否正确。"));
+        page.line(say("No real client connected, so this run says nothing about your program."));
     }
     if (report.limited_history) {
         page.line();
-        page.line(
-            say.fill("The verdict covers at most the counts, lost-acked and dup-log, because {}.",
-                     "结论最多只涵盖计数、lost-acked 和 dup-log，因为{}。",
-                     in_words(*report.limited_history, say.language())));
+        page.line(say("The verdict covers at most the counts, lost-acked and dup-log, because {}.",
+                      in_words(*report.limited_history, say.language())));
     }
     if (!report.unreadable.empty()) {
         page.line();
-        page.line(say.fill("Not readable at the end of the run: {}.", "运行结束时无法读取：{}。",
-                           fmt::format("{}", fmt::join(report.unreadable, ", "))));
+        page.line(say("Not readable at the end of the run: {}.",
+                      fmt::format("{}", fmt::join(report.unreadable, ", "))));
     }
     if (report.outside) {
         page.line();
-        page.line(say.fill(
+        page.line(say(
             "Outside Kafka's guarantees from {} (#{}): the disk on {} lost or corrupted "
             "acknowledged data.",
-            "从 {} 起（#{}）超出 Kafka 的保证范围：{} 的磁盘没有保住它确认过的数据。",
             seconds_text(report.outside->time_ns), report.outside->event, report.outside->node));
-        page.line(say("The guarantees still apply to everything that the damage did not reach.",
-                      "未受损坏影响的部分仍适用各项保证。"));
+        page.line(say("The guarantees still apply to everything that the damage did not reach."));
     }
     if (report.reached_duration) {
         page.line();
-        page.line(say("The run reached its duration limit while there was still activity.",
-                      "一切平静下来之前，运行已到时限。"));
+        page.line(say("The run reached its duration limit while there was still activity."));
     }
     page.line();
-    page.add(say("verdict: ", "结论："));
-    page.line(say(to_string(report.verdict), in_chinese(report.verdict)),
+    page.add(say("verdict: "));
+    page.line(say(word_for(report.verdict)),
               report.verdict == RunVerdict::as_expected ? Tone::good : Tone::bad);
 }
 
@@ -444,37 +413,33 @@ std::string to_line(const Report& report, std::string_view language) {
     std::vector<std::string> reasons;
     for (const InvariantRow& row : report.invariants)
         if (row.broken > 0 && !row.allowed)
-            reasons.push_back(
-                say.fill("{} violated {}", "{} 被破坏 {}", row.name, say.times(row.broken)));
+            reasons.push_back(say("{} violated {}", row.name, say.times(row.broken)));
     for (const CheckRow& row : report.checks)
         if (!row.holds && row.status == Status::not_judged)
-            reasons.push_back(say.fill("{} not judged, because {}", "{} 无法判定，因为{}",
-                                       name_of(row), in_words(row.reason, say.language())));
+            reasons.push_back(say("{} not judged, because {}", name_of(row),
+                                  in_words(row.reason, say.language())));
         else if (!row.holds)
-            reasons.push_back(
-                say.fill("{} expected {}, found {}", "{} 预期 {}，实际 {}", name_of(row),
-                         row.expected ? scenario::to_string(*row.expected) : "0", row.found));
+            reasons.push_back(say("{} expected {}, found {}", name_of(row),
+                                  row.expected ? scenario::to_string(*row.expected) : "0",
+                                  row.found));
     for (const FigureRow& row : report.figures)
         if (!row.is_judged)
-            reasons.push_back(say.fill("{} was not measured", "{} 没有测到数据", name_of(row)));
+            reasons.push_back(say("{} was not measured", name_of(row)));
         else if (!row.holds)
-            reasons.push_back(say.fill("{} expected {}, found {}", "{} 预期 {}，实际 {}",
-                                       name_of(row), scenario::to_string(row.expected),
-                                       found_text(row)));
+            reasons.push_back(say("{} expected {}, found {}", name_of(row),
+                                  scenario::to_string(row.expected), found_text(row)));
     for (const GuaranteeRow& row : report.guarantees)
         if (row.status != Status::held)
             reasons.push_back(row.name + " " + guarantee_text(row, report.account, language));
     for (const std::string& kind : report.not_reached)
-        reasons.push_back(say.fill("{} never happened", "{} 没有发生", kind));
+        reasons.push_back(say("{} never happened", kind));
     for (const FaultRow& row : report.faults)
-        if (row.vacuous())
-            reasons.push_back(
-                say.fill("fault {} affected nothing", "故障 {} 什么也没影响到", name_of(row)));
-    return core::printable(
-        fmt::format("{}{} ({} {}): {}{}{}", report.scenario,
-                    report.variant.empty() ? "" : " · " + report.variant, say("seed", "种子"),
-                    report.seed, say(to_string(report.verdict), in_chinese(report.verdict)),
-                    reasons.empty() ? "" : say(": ", "："), fmt::join(reasons, say("; ", "；"))));
+        if (row.vacuous()) reasons.push_back(say("fault {} affected nothing", name_of(row)));
+    return core::printable(fmt::format("{}{} ({} {}): {}{}{}", report.scenario,
+                                       report.variant.empty() ? "" : " · " + report.variant,
+                                       say("seed"), report.seed, say(word_for(report.verdict)),
+                                       reasons.empty() ? "" : say(": "),
+                                       fmt::join(reasons, say("; "))));
 }
 
 }  // namespace brokerscope::sim

@@ -1,5 +1,6 @@
 // The table of `run --compare`.
 
+#include "sim/language/speech.h"
 #include "sim/tell/report/side_by_side.h"
 
 #include "core/base/printable.h"
@@ -79,9 +80,7 @@ std::string paragraph(const std::vector<std::string>& words) {
 std::string to_text(const SideRuns& all, std::string_view language, bool colour, bool verbose) {
     const std::vector<SideRun>& runs = all.runs;
     const Report& first = runs.front().report;
-    const auto say = [&](std::string_view english, std::string_view chinese) {
-        return language == "zh" ? chinese : english;
-    };
+    const Speech say(language);
     std::vector<SideRow> telling;
     std::vector<std::string> same;
     for (SideRow& row : put_side_by_side(all)) {
@@ -93,14 +92,12 @@ std::string to_text(const SideRuns& all, std::string_view language, bool colour,
     }
     std::string text =
         fmt::format("{}{}{}  {}\n{} {}\n", colour ? "\x1b[1m" : "", core::printable(first.scenario),
-                    colour ? "\x1b[0m" : "", core::printable(first.title.in(language)),
-                    say("seed", "种子"), first.seed);
-    text += fmt::format("\n{}\n{}", say("settings that differ", "不同的设置"), settings_text(runs));
-    text += fmt::format("\n{}\n{}", say("metrics", "指标"), figures_text(runs, telling));
+                    colour ? "\x1b[0m" : "", core::printable(first.title.in(language)), say("seed"),
+                    first.seed);
+    text += fmt::format("\n{}\n{}", say("settings that differ"), settings_text(runs));
+    text += fmt::format("\n{}\n{}", say("metrics"), figures_text(runs, telling));
     if (!same.empty())
-        text +=
-            fmt::format("\n{}\n{}", say("within seed-to-seed variation", "差别不超过换一个种子"),
-                        paragraph(same));
+        text += fmt::format("\n{}\n{}", say("within seed-to-seed variation"), paragraph(same));
     return text;
 }
 

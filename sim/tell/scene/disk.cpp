@@ -33,9 +33,9 @@ public:
     DrawList paint() {
         paint_tabs();
         if (shown_.view == nullptr)
-            say_instead({"Reading the disk …", "正在读取磁盘……"});
+            say_instead(msg("Reading the disk …"));
         else if (shown_.view->segments.empty())
-            say_instead({"No such log on disk.", "这里没有这个日志。"});
+            say_instead(msg("No such log on disk."));
         else
             paint_log();
         return std::move(easel_).finish();
@@ -51,7 +51,7 @@ private:
         return shown_.view->segments[shown_.view->close_up.segment];
     }
 
-    void say_instead(const Bilingual& words) {
+    void say_instead(const Translatable& words) {
         easel_.text(plan_.files, easel_.say(words),
                     {.size = plan_.text, .align = Align::left, .colour = theme_.quiet});
     }
@@ -91,8 +91,7 @@ private:
         for (const std::string& broker : brokers)
             x = paint_tab(x, EntityKind::node, "node:" + broker, broker, broker == shown_.node);
         const bool looks = shown_.view != nullptr && shown_.view->lookup.has_value();
-        const std::string name(easel_.say(looks ? Bilingual{"Back to the end", "回到末尾"}
-                                                : Bilingual{"Find …", "查找……"}));
+        const std::string name(easel_.say(looks ? msg("Back to the end") : msg("Find …")));
         const double width =
             text_width(name, {.size = plan_.text, .bold = true, .colour = {}}) + plan_.text * 1.4;
         if (plan_.tabs.right() - width > x)
@@ -101,10 +100,11 @@ private:
     }
 
     /// `meaning` only where both have room.
-    void paint_label(const Rect& row, const Bilingual& name, const Bilingual& meaning) {
+    void paint_label(const Rect& row, const Translatable& name, const Translatable& meaning) {
         const double upper = plan_.text * 1.25;
         const double lower = plan_.small * 1.3;
-        const bool both = !meaning.en.empty() && upper + lower <= row.height + plan_.text * 0.3;
+        const bool both =
+            !meaning.english.empty() && upper + lower <= row.height + plan_.text * 0.3;
         const double top = row.centre().y - (both ? upper + lower : upper) / 2;
         easel_.text({plan_.labels.x, top, plan_.labels.width, upper}, easel_.say(name),
                     {.size = plan_.text, .bold = true, .colour = theme_.ink});
@@ -117,8 +117,8 @@ private:
         paint_zoom();
         paint_files();
         paint_index();
-        paint_label(plan_.memory, {"In memory", "内存中"}, {"lost if power fails", "断电即丢失"});
-        paint_label(plan_.device, {"On disk", "磁盘上"}, {"synced file data", "已刷盘的文件数据"});
+        paint_label(plan_.memory, msg("In memory"), msg("lost if power fails"));
+        paint_label(plan_.device, msg("On disk"), msg("synced file data"));
         for (const Rect& lane : {plan_.memory, plan_.device})
             easel_.box(lane, 3 * plan_.scale, {.colour = theme_.track}, {});
         if (plan_.earlier.width > 0) paint_earlier();
@@ -128,7 +128,7 @@ private:
                          plan_.text * 2, plan_.device.height},
                         "…", picture_.small(theme_.quiet));
         paint_synced();
-        paint_label(plan_.arm, {"Device", "设备"}, {});
+        paint_label(plan_.arm, msg("Device"), {});
         paint_device(picture_);
         paint_lookup(picture_);
         paint_figures(picture_);
@@ -159,9 +159,9 @@ private:
     // Segments
 
     void paint_files() {
-        paint_label(plan_.files, {"Segments", "段文件"}, {"files of this log", "这个日志的文件"});
+        paint_label(plan_.files, msg("Segments"), msg("files of this log"));
         easel_.box(plan_.others, 3 * plan_.scale, {}, picture_.pen(theme_.link, 1, Dash::dotted));
-        easel_.text(plan_.others, easel_.say({"other files", "其他文件"}),
+        easel_.text(plan_.others, easel_.say("other files"),
                     picture_.small(theme_.quiet, Align::centre));
         std::int64_t largest = 1;
         for (const StoredSegment& one : shown_.view->segments)
@@ -179,14 +179,11 @@ private:
         const auto count = static_cast<std::int64_t>(box.end - box.first);
         const bool is_active = box.end == all.size();
         const std::string name =
-            count > 1 ? fmt::format(fmt::runtime(easel_.say({"{} files", "{} 个文件"})), count)
-                      : segment_text(all[box.first].base);
+            count > 1 ? easel_.say("{} files", count) : segment_text(all[box.first].base);
         const std::string facts = bytes_text(size);
         const EntityIndex entity = easel_.entity(
             EntityKind::button, fmt::format("button:disk-segment-{}", all[box.first].base.value),
-            box.rect, name,
-            fmt::format(fmt::runtime(easel_.say({"{}, {} of it on disk", "{}，其中 {} 在磁盘上"})),
-                        facts, bytes_text(synced)));
+            box.rect, name, easel_.say("{}, {} of it on disk", facts, bytes_text(synced)));
         if (count > 1)  // a pile
             for (const double behind : {6.0, 3.0})
                 easel_.box({box.rect.x + behind * plan_.scale, box.rect.y - behind * plan_.scale,
@@ -231,11 +228,9 @@ private:
     // Batches
 
     void paint_index() {
-        paint_label(plan_.index, {"Index", "索引"}, {});
+        paint_label(plan_.index, msg("Index"), {});
         if (shown_.view->close_up.entries.empty())
-            easel_.text(plan_.index,
-                        easel_.say({"no entries yet: one per index.interval.bytes",
-                                    "还没有条目：每隔 index.interval.bytes 才有一条"}),
+            easel_.text(plan_.index, easel_.say("no entries yet: one per index.interval.bytes"),
                         picture_.small(theme_.quiet));
         for (const StoredEntry& entry : shown_.view->close_up.entries) {
             const auto cell = std::ranges::find_if(plan_.cells, [&](const DiskCell& one) {
@@ -286,10 +281,9 @@ private:
         const StoredSegment& segment = shown_segment();
         const bool synced = batch.position + batch.size <= segment.synced;
         const std::string name = offsets_text(batch);
-        const Bilingual state = !synced ? Bilingual{"only in memory", "只在内存中"}
-                                : batch.in_memory
-                                    ? Bilingual{"in memory and on disk", "内存和磁盘上都有"}
-                                    : Bilingual{"on disk only", "只在磁盘上"};
+        const Translatable state = !synced           ? msg("only in memory")
+                                   : batch.in_memory ? msg("in memory and on disk")
+                                                     : msg("on disk only");
         const EntityIndex entity = easel_.entity(
             EntityKind::record, fmt::format("record:{}#{}", id_, batch.first.value), cell.rect,
             name, fmt::format("{}, {}", bytes_text(batch.size), easel_.say(state)));
@@ -331,11 +325,9 @@ private:
         if (segment.synced < first.position) {
             x = plan_.earlier.x + plan_.earlier.width * static_cast<double>(segment.synced) /
                                       static_cast<double>(first.position);
-            words = fmt::format(
-                fmt::runtime(
-                    easel_.say({"synced: the first {}; not synced: these and {} before them",
-                                "已刷盘：前 {}；未刷盘：这些及其之前的 {}"})),
-                bytes_text(segment.synced), bytes_text(first.position - segment.synced));
+            words =
+                easel_.say("synced: the first {}; not synced: these and {} before them",
+                           bytes_text(segment.synced), bytes_text(first.position - segment.synced));
         } else {
             core::Offset end = first.first;
             for (const DiskCell& cell : plan_.cells) {
@@ -344,11 +336,10 @@ private:
                 end = cell.batch->last + 1;
             }
             if (plan_.goes_on && x == plan_.cells.back().rect.right()) return;  // it is further on
-            words = fmt::format(fmt::runtime(easel_.say({"synced up to {}", "已刷盘到 {}"})),
-                                end.value);
+            words = easel_.say("synced up to {}", end.value);
         }
         if (segment.synced == 0 && segment.base.value == 0)
-            words = easel_.say({"nothing is synced yet", "还没有刷过盘"});
+            words = easel_.say("nothing is synced yet");
         const Rect below{plan_.device.x, plan_.device.bottom() + 2 * plan_.scale,
                          plan_.device.width, plan_.small * 1.5};
         const TextStyle style = picture_.small(theme_.ink, Align::left, true);

@@ -69,7 +69,7 @@ private:
         const double head = plan_.text * 0.42;
         const EntityIndex entity = picture_.easel.entity(
             EntityKind::mark, "mark:disk-head", {x - head, y - head * 1.7, 2 * head, head * 1.7},
-            std::string(picture_.easel.say({"read/write head", "读写磁头"})), words());
+            picture_.easel.say("read/write head"), words());
         picture_.easel.polygon({{x, y}, {x - head, y - head * 1.7}, {x + head, y - head * 1.7}},
                                {.colour = is_busy() ? theme_.ink : theme_.quiet},
                                picture_.pen(theme_.panel, 0.7), entity);
@@ -77,12 +77,9 @@ private:
 
     /// What it does or did last.
     std::string words() const {
-        const Bilingual what =
-            current_->writes ? Bilingual{"writes {}", "写入 {}"} : Bilingual{"reads {}", "读取 {}"};
-        std::string text =
-            fmt::format(fmt::runtime(picture_.easel.say(what)), bytes_text(current_->count));
-        if (current_->seeks && picture_.view.has_arm)
-            text += picture_.easel.say({", seeks first", "，先寻道"});
+        const Translatable what = current_->writes ? msg("writes {}") : msg("reads {}");
+        std::string text = picture_.easel.say(what, bytes_text(current_->count));
+        if (current_->seeks && picture_.view.has_arm) text += picture_.easel.say(", seeks first");
         return text;
     }
 
@@ -94,18 +91,15 @@ private:
         std::string text;
         Colour colour = theme_.ink;
         if (picture_.view.is_stalled) {
-            text = picture_.easel.say({"not responding", "没有响应"});
+            text = picture_.easel.say("not responding");
             colour = theme_.ink;
         } else if (current_ != nullptr && age < fades_in) {
             text = words();
         } else {
-            text = picture_.easel.say({"idle", "空闲"});
+            text = picture_.easel.say("idle");
             colour = theme_.quiet;
         }
-        if (waiting_ > 0)
-            text += fmt::format(
-                fmt::runtime(picture_.easel.say({" · {} queued", " · 另有 {} 个在等待"})),
-                waiting_);
+        if (waiting_ > 0) text += picture_.easel.say(" · {} queued", waiting_);
         const Rect row{plan_.arm.x, plan_.arm.y, plan_.arm.width, plan_.arm.height * 0.9};
         const TextStyle style = picture_.small(colour, Align::left, is_busy());
         picture_.easel.text(row, text, style);

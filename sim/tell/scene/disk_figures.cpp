@@ -14,7 +14,7 @@ namespace brokerscope::sim::scene {
 namespace {
 
 struct Figure {
-    Bilingual name;
+    Translatable name;
     std::int64_t DiskSample::* value;
     Colour colour;
     bool in_bytes = true;
@@ -53,19 +53,12 @@ private:
     /// The first ones matter most where there is no room for all.
     std::vector<Figure> all() const {
         std::vector<Figure> figures{
-            {{"unsynced, all files", "所有文件未刷盘"},
-             &DiskSample::dirty_bytes,
-             theme().out_of_sync,
-             true,
-             true},
-            {{"written", "写入设备"}, &DiskSample::written_bytes, theme().leader},
-            {{"read", "从设备读取"}, &DiskSample::read_bytes, theme().in_sync},
-            {{"cache misses (pages)", "缓存未命中的页"},
-             &DiskSample::pages_missed,
-             theme().consumer,
-             false}};
+            {msg("unsynced, all files"), &DiskSample::dirty_bytes, theme().out_of_sync, true, true},
+            {msg("to a device", "written"), &DiskSample::written_bytes, theme().leader},
+            {msg("from a device", "read"), &DiskSample::read_bytes, theme().in_sync},
+            {msg("cache misses (pages)"), &DiskSample::pages_missed, theme().consumer, false}};
         if (picture_.view.has_arm)
-            figures.push_back({{"seeks", "寻道次数"}, &DiskSample::seeks, theme().quiet, false});
+            figures.push_back({msg("seeks"), &DiskSample::seeks, theme().quiet, false});
         return figures;
     }
 

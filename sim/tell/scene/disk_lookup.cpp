@@ -17,7 +17,7 @@ public:
 
     void paint() {
         if (!lookup_.found) {
-            const Bilingual none{"It is not in this log.", "这个日志里没有它。"};
+            const Translatable none = msg("It is not in this log.");
             picture_.easel.text(line(0), picture_.easel.say(none), words());
             return;
         }
@@ -52,12 +52,10 @@ private:
     }
 
     void tell_segment() {
-        const Bilingual by_offset{"{1} is the last file that starts at or before {0}.",
-                                  "{1} 是起点不大于 {0} 的最后一个文件。"};
-        const Bilingual by_time{"{1} is the first file with a record at {0} or later.",
-                                "{1} 是第一个含有 {0} 或更晚消息的文件。"};
-        tell(1, fmt::format(fmt::runtime(picture_.easel.say(lookup_.time ? by_time : by_offset)),
-                            sought(), segment_text(picture_.view.segments[lookup_.segment].base)));
+        const Translatable by_offset = msg("{1} is the last file that starts at or before {0}.");
+        const Translatable by_time = msg("{1} is the first file with a record at {0} or later.");
+        tell(1, picture_.easel.say(lookup_.time ? by_time : by_offset, sought(),
+                                   segment_text(picture_.view.segments[lookup_.segment].base)));
     }
 
     /// Each entry that was looked at: a hollow one was too far.
@@ -65,15 +63,12 @@ private:
         const bool by_time = lookup_.time.has_value() && !lookup_.time_probes.empty();
         const std::vector<IndexProbe>& probes = by_time ? lookup_.time_probes : lookup_.probes;
         if (probes.empty()) {
-            tell(2, std::string(
-                        picture_.easel.say({"Its index is empty, so the scan starts at byte 0.",
-                                            "它的索引还是空的：从第一个字节读起。"})));
+            tell(2, picture_.easel.say("Its index is empty, so the scan starts at byte 0."));
             return;
         }
-        const Bilingual words{"Binary search in its index of {} entries:",
-                              "它的索引有 {} 个条目，反复对半查找："};
+        const Translatable words = msg("Binary search in its index of {} entries:");
         const std::int64_t entries = picture_.view.segments[lookup_.segment].entries;
-        double x = tell(2, fmt::format(fmt::runtime(picture_.easel.say(words)), entries));
+        double x = tell(2, picture_.easel.say(words, entries));
         const Rect row = line(1);
         const TextStyle style = picture_.small(theme().ink, Align::centre);
         for (const IndexProbe& probe : probes) {
@@ -98,11 +93,9 @@ private:
         std::int64_t all = 0;
         for (const StoredSegment& one : picture_.view.segments) all += one.size;
         const std::int64_t from = lookup_.start ? lookup_.start->position : 0;
-        const Bilingual words{
-            "The scan starts at byte {0}, {2} before the batch. The log holds {3}.",
-            "从第 {} 字节读起：跳过批次 {} 个（{}），然后就找到了。整个日志有 {}。"};
-        tell(3, fmt::format(fmt::runtime(picture_.easel.say(words)), from, lookup_.passed_batches,
-                            bytes_text(lookup_.passed_bytes), bytes_text(all)));
+        const Translatable words =
+            msg("The scan starts at byte {}, {} before the batch. The log holds {}.");
+        tell(3, picture_.easel.say(words, from, bytes_text(lookup_.passed_bytes), bytes_text(all)));
     }
 
     const DiskPicture& picture_;

@@ -2,6 +2,7 @@
 
 #include "core/base/assert.h"
 #include "sim/judge/view/nodes_named.h"
+#include "sim/language/speech.h"
 #include "sim/tell/scene/lasting_faults.h"
 
 #include <fmt/format.h>
@@ -85,12 +86,12 @@ std::string_view name_in_id(DiskTrouble trouble) {
 
 }  // namespace
 
-Bilingual words_of(DiskTrouble trouble) {
+Translatable words_of(DiskTrouble trouble) {
     switch (trouble) {
-        case DiskTrouble::full: return {"disk is full", "磁盘已满"};
-        case DiskTrouble::hangs: return {"disk hangs", "磁盘卡住"};
-        case DiskTrouble::failed: return {"disk has failed", "磁盘故障"};
-        case DiskTrouble::slow: return {"disk is slow", "磁盘变慢"};
+        case DiskTrouble::full: return msg("disk is full");
+        case DiskTrouble::hangs: return msg("disk hangs");
+        case DiskTrouble::failed: return msg("disk has failed");
+        case DiskTrouble::slow: return msg("disk is slow");
     }
     UNREACHABLE("a trouble that is none");
 }
@@ -100,41 +101,33 @@ std::string DiskSign::id(std::string_view broker) const {
 }
 
 std::string DiskSign::title(std::string_view language) const {
-    const auto say = [&](Bilingual words) { return words.in(language); };
-    std::string disk = log_dirs.empty()
-                           ? std::string(say({"disk ", "磁盘"}))
-                           : fmt::format("{} ", fmt::join(log_dirs, say({", ", "、"})));
+    const Speech say(language);
+    std::string disk =
+        log_dirs.empty() ? say("disk ") : fmt::format("{} ", fmt::join(log_dirs, say(", ")));
     switch (trouble) {
-        case DiskTrouble::full: return disk.append(say({"full", "已满"}));
-        case DiskTrouble::hangs: return disk.append(say({"hangs", "卡住"}));
-        case DiskTrouble::failed: return disk.append(say({"failed", "故障"}));
-        case DiskTrouble::slow:
-            return disk + fmt::format(fmt::runtime(say({"{}× slower", "慢 {} 倍"})), factor);
+        case DiskTrouble::full: return disk.append(say("full"));
+        case DiskTrouble::hangs: return disk.append(say("hangs"));
+        case DiskTrouble::failed: return disk.append(say(msg("a disk", "failed")));
+        case DiskTrouble::slow: return disk + say("{}× slower", factor);
     }
     UNREACHABLE("a trouble that is none");
 }
 
 std::string DiskSign::meaning(std::string_view language) const {
-    const auto say = [&](Bilingual words) { return std::string(words.in(language)); };
+    const Speech say(language);
     std::string no_more = given_up
-                              ? say({"The broker does not use this disk again until it restarts.",
-                                     "Broker 不再使用它，直到重新启动。"})
+                              ? say("The broker does not use this disk again until it restarts.")
                               : std::string();
     const auto with = [&](const std::string& words) {
-        return no_more.empty() ? words : words + std::string(language == "zh" ? "" : " ") + no_more;
+        return no_more.empty() ? words : words + say.space() + no_more;
     };
     switch (trouble) {
-        case DiskTrouble::full:
-            return with(
-                say({"The next write will fail for lack of space.", "下一次写入就没有空间了。"}));
+        case DiskTrouble::full: return with(say("The next write will fail for lack of space."));
         case DiskTrouble::hangs:
-            return with(say({"Every write blocks until the disk responds again.",
-                             "要修改磁盘内容的操作都会等到它恢复响应。"}));
+            return with(say("Every write blocks until the disk responds again."));
         case DiskTrouble::failed: return no_more;
         case DiskTrouble::slow:
-            return fmt::format(fmt::runtime(say({"Every device operation takes {} times as long.",
-                                                 "凡是要用到设备的操作都慢 {} 倍。"})),
-                               factor);
+            return say("Every device operation takes {} times as long.", factor);
     }
     UNREACHABLE("a trouble that is none");
 }

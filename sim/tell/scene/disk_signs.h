@@ -2,7 +2,7 @@
 // What is wrong with a broker's disks at the cursor, and its sign: a drum that is brim-full, has a
 // cross in it where it has failed, two bars where it hangs, a zigzag where it is slow.
 
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/catalog.h"
 #include "sim/tell/scene/moment.h"
 #include "sim/tell/scene/sketch.h"
 
@@ -17,7 +17,7 @@ namespace brokerscope::sim::scene {
 /// The first that holds is told: why a disk failed says more than that it did.
 enum class DiskTrouble : std::uint8_t { full, hangs, failed, slow };
 /// For a legend: `disk is full`.
-Bilingual words_of(DiskTrouble trouble);
+Translatable words_of(DiskTrouble trouble);
 
 struct DiskSign {
     DiskTrouble trouble = DiskTrouble::full;

@@ -88,10 +88,7 @@ private:
     TextStyle style(double size, Colour colour, bool bold, Align align = Align::left) const {
         return {.size = size * scale_, .bold = bold, .align = align, .colour = colour};
     }
-    template <class... Values>
-    std::string say(Bilingual words, const Values&... values) const {
-        return fmt::format(fmt::runtime(easel_.say(words)), values...);
-    }
+
     const NodeView& node_of(const ReplicaView& replica) const {
         return *moment_.view.node(replica.node);
     }
@@ -109,18 +106,16 @@ private:
         const auto powerless = std::ranges::count_if(
             replicas_, [&](const ReplicaView* one) { return node_of(*one).power_lost; });
         Icon icon = Icon::broker;
-        std::string title = say({"All brokers are running", "所有 Broker 都在运行"});
-        Bilingual detail{"Writes go to the page cache first.", "写入先进入页缓存。"};
+        std::string title = easel_.say("All brokers are running");
+        Translatable detail = msg("Writes go to the page cache first.");
         if (powerless > 0) {
             icon = Icon::power;
-            title = say({"{} of {} machines lost power", "{1} 台机器中有 {0} 台断电"}, powerless,
-                        replicas_.size());
-            detail = {"That erases the page cache.", "页缓存随之清空。"};
+            title = easel_.say("{} of {} machines lost power", powerless, replicas_.size());
+            detail = msg("That erases the page cache.");
         } else if (exits() > 0) {
             icon = Icon::crash;
-            title = say({"{} of {} processes went down", "{1} 个进程中有 {0} 个退出"}, exits(),
-                        replicas_.size());
-            detail = {"The page cache stays intact.", "页缓存完好无损。"};
+            title = easel_.say("{} of {} processes went down", exits(), replicas_.size());
+            detail = msg("The page cache stays intact.");
         }
         const Rect disc = at(28, 20, 44, 44);
         easel_.ellipse(disc, {theme_.track}, {});
@@ -137,13 +132,11 @@ private:
             return harm.kind == Harm::Kind::lost && harm.holds_at(moment_.view.last_event());
         });
         const bool has_leader = log_->role == ReplicaRole::leader && !is_down(*log_);
-        const std::string total =
-            has_leader && exits() > 0
-                ? say({"{} of {} survive", "{1} 条中幸存 {0} 条"}, acked - lost, acked)
-                : say({"{} acked", "已确认 {} 条"}, acked);
-        std::string harm = say(has_leader ? Bilingual{"none lost", "没有丢失"}
-                                          : Bilingual{"no leader", "没有 Leader"});
-        if (lost > 0) harm = say({"{} lost", "丢失 {} 条"}, lost);
+        const std::string total = has_leader && exits() > 0
+                                      ? easel_.say("{} of {} survive", acked - lost, acked)
+                                      : easel_.say("{} acked", acked);
+        std::string harm = easel_.say(has_leader ? msg("none lost") : msg("no leader"));
+        if (lost > 0) harm = easel_.say("{} lost", lost);
         const double x = width_ - 280;
         const EntityIndex entity =
             easel_.entity(EntityKind::mark, "mark:survivors", at(x, 14, 252, 53), total, harm);
@@ -154,12 +147,11 @@ private:
     }
 
     /// `is_short`: for a zone of one or two columns.
-    static Bilingual words_of(Zone zone, bool is_short = false) {
-        constexpr Bilingual words[][2] = {
-            {{"on disk", "已落盘"}, {"disk", "磁盘"}},
-            {{"on some disks", "部分副本已落盘"}, {"some", "部分"}},
-            {{"only in the page cache", "仅在页缓存"}, {"RAM", "内存"}},
-            {lost_words, {"lost", "丢失"}}};
+    static Translatable words_of(Zone zone, bool is_short = false) {
+        constexpr Translatable words[][2] = {{msg("on disk"), msg("disk")},
+                                             {msg("on some disks"), msg("some")},
+                                             {msg("only in the page cache"), msg("RAM")},
+                                             {lost_words, msg("lost")}};
         return words[static_cast<std::size_t>(zone)][is_short ? 1 : 0];
     }
 
@@ -184,17 +176,16 @@ private:
     void paint_replica(const ReplicaView& replica, double y) {
         const std::string broker(moment_.view.names().text(replica.node));
         const bool leads = replica.role == ReplicaRole::leader && !is_down(replica);
-        Bilingual role = leads ? Bilingual{"Leader", "Leader"} : Bilingual{"Follower", "Follower"};
-        if (replica.role == ReplicaRole::none) role = {"starting", "启动中"};
-        if (is_down(replica))
-            role = node_of(replica).power_lost ? Bilingual{"no power", "已断电"}
-                                               : Bilingual{"down", "已停止"};
+        Translatable role = leads ? msg("Leader") : msg("Follower");
+        if (replica.role == ReplicaRole::none) role = msg("starting");
+        if (is_down(replica)) role = node_of(replica).power_lost ? msg("no power") : msg("down");
         const double middle = y + row_height_ / 2;
-        const EntityIndex node = easel_.entity(EntityKind::node, "node:" + broker,
-                                               at(24, middle - 21, 96, 42), broker, say(role));
+        const EntityIndex node =
+            easel_.entity(EntityKind::node, "node:" + broker, at(24, middle - 21, 96, 42), broker,
+                          easel_.say(role));
         easel_.text(at(28, middle - 21, 92, 22), broker, style(17, theme_.ink, true), node);
         if (leads) draw_crown(easel_.of(node), at(28, middle + 5, 14, 11), theme_.leader);
-        easel_.text(at(leads ? 46 : 28, middle + 1, 74, 20), say(role),
+        easel_.text(at(leads ? 46 : 28, middle + 1, 74, 20), easel_.say(role),
                     style(15, leads ? theme_.leader : theme_.quiet, leads), node);
         CardStyle card = leads ? leader_card(theme_) : follower_card(theme_);
         if (is_down(replica)) card = idle_card(theme_);
@@ -221,7 +212,7 @@ private:
                           fmt::format("record:{}@{}#{}", partition_text(replica.partition, names),
                                       names.text(replica.node), column.offset.value),
                           rect, to_string(column.record, names),
-                          say(words_of(is_synced ? Zone::disk : Zone::cache)));
+                          easel_.say(words_of(is_synced ? Zone::disk : Zone::cache)));
         draw_card(easel_.of(entity), rect, label, card);
     }
 

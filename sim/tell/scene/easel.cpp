@@ -17,7 +17,7 @@ Colour mix(Colour from, Colour to, double part) {
             between(from.blue, to.blue, part), between(from.alpha, to.alpha, part)};
 }
 
-Easel::Easel(const Look& look) : look_(look) {
+Easel::Easel(const Look& look) : say(look.language), look_(look) {
     list_.size = look.size;
     list_.ground = look.theme.ground;
 }

@@ -2,7 +2,7 @@
 // A picture with its look: what is drawn says by a number to which entity it belongs, and what is
 // selected gets its ring at the end. It draws with a `Sketch`.
 
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/speech.h"
 #include "sim/tell/scene/draw_list.h"
 #include "sim/tell/scene/moment.h"
 #include "sim/tell/scene/sketch.h"
@@ -39,7 +39,8 @@ public:
 
     const Look& look() const { return look_; }
     const Theme& theme() const { return look_.theme; }
-    std::string_view say(const Bilingual& words) const { return words.in(look_.language); }
+
+    const Speech say;
 
 private:
     const Look& look_;

@@ -10,10 +10,10 @@ namespace brokerscope::sim::scene {
 
 /// With acks=0, records can count as delivered although no broker has written them. So can
 /// records that a broker mistakes for duplicates.
-inline Bilingual words_for(std::span<const Ghost> ghosts) {
+inline Translatable words_for(std::span<const Ghost> ghosts) {
     const bool any_arrived =
         std::ranges::any_of(ghosts, [](const Ghost& ghost) { return ghost.offset.value >= 0; });
-    return any_arrived ? lost_words : Bilingual{"never written", "从未写入"};
+    return any_arrived ? lost_words : msg("never written");
 }
 
 }  // namespace brokerscope::sim::scene

@@ -2,7 +2,7 @@
 // The harm that holds at a moment, as pictures need it: where lost records were, and which records
 // are out of order.
 
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/catalog.h"
 #include "sim/tell/scene/cards.h"
 #include "sim/tell/scene/moment.h"
 
@@ -12,8 +12,8 @@
 
 namespace brokerscope::sim::scene {
 
-inline constexpr Bilingual lost_words{"acked, but lost", "已确认却丢失"};
-inline constexpr Bilingual late_words{"out of order", "乱序"};
+inline constexpr Translatable lost_words = msg("acked, but lost");
+inline constexpr Translatable late_words = msg("out of order");
 
 /// An acknowledged record that its partition no longer has.
 struct Ghost {

@@ -1,7 +1,7 @@
 #include "sim/tell/scene/harm_words.h"
 
 #include "core/base/assert.h"
-#include "sim/scenario/bilingual.h"
+#include "sim/language/speech.h"
 
 #include <fmt/format.h>
 
@@ -16,50 +16,49 @@ namespace {
 struct KindWords {
     Harm::Kind kind;
     std::int64_t HarmCounts::* count;
-    Bilingual words;  ///< `{s}` marks a plural
+    Translatable words;  ///< `{s}` marks a plural
     bool is_minor = false;
 };
 
 constexpr auto kind_words = std::to_array<KindWords>({
-    {Harm::Kind::withdrawn, &HarmCounts::withdrawn, {"withdrawn", "已撤回却被处理"}},
-    {Harm::Kind::dropped, &HarmCounts::dropped, {"dropped", "被丢弃"}},
-    {Harm::Kind::outdated, &HarmCounts::outdated, {"outdated key{s}", "键值过时"}},
-    {Harm::Kind::removed, &HarmCounts::removed, {"removed unread", "未读即删除"}, true},
-    {Harm::Kind::bypassed, &HarmCounts::bypassed, {"skipped on purpose", "有意跳过"}, true},
+    {Harm::Kind::withdrawn, &HarmCounts::withdrawn, msg("withdrawn")},
+    {Harm::Kind::dropped, &HarmCounts::dropped, msg("dropped")},
+    {Harm::Kind::outdated, &HarmCounts::outdated, msg("outdated key{s}")},
+    {Harm::Kind::removed, &HarmCounts::removed, msg("removed unread"), true},
+    {Harm::Kind::bypassed, &HarmCounts::bypassed, msg("skipped on purpose"), true},
 });
 
 struct CheckWords {
     Check check;
-    Bilingual words;
+    Translatable words;
     bool is_minor = false;
 };
 
 constexpr auto check_words = std::to_array<CheckWords>({
-    {Check::torn_txn, {"torn transaction{s}", "事务撕裂"}},
-    {Check::txn_lost, {"lost transaction{s}", "事务丢失"}},
-    {Check::hung_txn, {"hanging transaction{s}", "事务悬挂"}},
-    {Check::eos_loop, {"wrong result{s}", "结果与输入不符"}},
-    {Check::ghost_effect, {"row mismatch{es}", "与数据库不符"}},
-    {Check::phantom, {"in the wrong log", "写错日志"}},
-    {Check::divergent, {"divergent offset{s}", "副本不一致"}},
-    {Check::read_cycle, {"read cycle{s}", "读取成环"}},
-    {Check::aborted_read, {"aborted read{s}", "读到已中止消息"}, true},
-    {Check::failed_but_visible, {"failed but written", "报告失败却已写入"}, true},
-    {Check::lost_unheard, {"unreported failure{s}", "失败未报告"}, true},
-    {Check::unseen, {"unread", "未读"}, true},
-    {Check::inconsistent_offset, {"reused offset{s}", "偏移量被重用"}, true},
-    {Check::dup_delivery, {"redelivered", "重新投递"}, true},
-    {Check::dirty_read, {"uncommitted read{s}", "读到未提交消息"}, true},
-    {Check::commit_ahead, {"early commit{s}", "提前提交"}, true},
-    {Check::commit_regress, {"backward commit{s}", "提交回退"}, true},
-    {Check::poll_skip, {"skipped by a poll", "poll 跳过"}, true},
-    {Check::nonmonotonic_poll, {"backward poll{s}", "poll 回退"}, true},
-    {Check::write_cycle, {"write cycle{s}", "写入交错"}, true},
+    {Check::torn_txn, msg("torn transaction{s}")},
+    {Check::txn_lost, msg("lost transaction{s}")},
+    {Check::hung_txn, msg("hanging transaction{s}")},
+    {Check::eos_loop, msg("wrong result{s}")},
+    {Check::ghost_effect, msg("row mismatch{es}")},
+    {Check::phantom, msg("in the wrong log")},
+    {Check::divergent, msg("divergent offset{s}")},
+    {Check::read_cycle, msg("read cycle{s}")},
+    {Check::aborted_read, msg("aborted read{s}"), true},
+    {Check::failed_but_visible, msg("failed but written"), true},
+    {Check::lost_unheard, msg("unreported failure{s}"), true},
+    {Check::unseen, msg("unread"), true},
+    {Check::inconsistent_offset, msg("reused offset{s}"), true},
+    {Check::dup_delivery, msg("redelivered"), true},
+    {Check::dirty_read, msg("uncommitted read{s}"), true},
+    {Check::commit_ahead, msg("early commit{s}"), true},
+    {Check::commit_regress, msg("backward commit{s}"), true},
+    {Check::poll_skip, msg("skipped by a poll"), true},
+    {Check::nonmonotonic_poll, msg("backward poll{s}"), true},
+    {Check::write_cycle, msg("write cycle{s}"), true},
 });
 
-std::string for_count(Bilingual words, std::int64_t count, std::string_view language) {
-    return fmt::format(fmt::runtime(words.in(language)), fmt::arg("s", count == 1 ? "" : "s"),
-                       fmt::arg("es", count == 1 ? "" : "es"));
+std::string for_count(Translatable words, std::int64_t count, std::string_view language) {
+    return Speech(language)(words, {{"s", count == 1 ? "" : "s"}, {"es", count == 1 ? "" : "es"}});
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 #pragma once
 // The groups of the scenario library: their names, in the order in which a course meets them.
 
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/catalog.h"
 
 #include <algorithm>
 #include <string_view>
@@ -10,24 +10,24 @@ namespace brokerscope::sim::scene {
 
 struct LibraryGroup {
     std::string_view id;
-    Bilingual name;
+    Translatable name;
 };
 
 inline constexpr LibraryGroup library_groups[] = {
-    {"basics", {"Basics", "基础"}},
-    {"ordering", {"Ordering", "顺序"}},
-    {"duplicates", {"Duplicates", "重复"}},
-    {"loss", {"Loss", "丢失"}},
-    {"durability", {"Durability and replication", "持久性与副本"}},
-    {"disk", {"Disk", "磁盘"}},
-    {"groups", {"Consumer groups", "消费者组"}},
-    {"offsets", {"Offsets", "偏移量"}},
-    {"idempotence", {"Idempotence", "幂等"}},
-    {"transactions", {"Transactions", "事务"}},
-    {"control-plane", {"Control plane", "控制面"}},
-    {"clients", {"Clients", "客户端"}},
-    {"performance", {"Performance", "性能"}},
-    {"patterns", {"Patterns", "模式"}},
+    {"basics", msg("Basics")},
+    {"ordering", msg("Ordering")},
+    {"duplicates", msg("Duplicates")},
+    {"loss", msg("Loss")},
+    {"durability", msg("Durability and replication")},
+    {"disk", msg("Disk")},
+    {"groups", msg("Consumer groups")},
+    {"offsets", msg("Offsets")},
+    {"idempotence", msg("Idempotence")},
+    {"transactions", msg("Transactions")},
+    {"control-plane", msg("Control plane")},
+    {"clients", msg("Clients")},
+    {"performance", msg("Performance")},
+    {"patterns", msg("Patterns")},
 };
 
 /// An unknown group comes last.

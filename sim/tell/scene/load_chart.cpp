@@ -98,11 +98,9 @@ private:
     }
 
     void paint_reach() {
-        easel_.text(
-            {rates_.centre().x, text_ * 2.2, rates_.width / 2, text_ * 1.1},
-            fmt::format(fmt::runtime(easel_.say({"averaged over {:.3f} s", "{:.3f} s 内的平均值"})),
-                        static_cast<double>(reach_) / one_second),
-            small(theme_.quiet, Align::right));
+        easel_.text({rates_.centre().x, text_ * 2.2, rates_.width / 2, text_ * 1.1},
+                    easel_.say("averaged over {:.3f} s", static_cast<double>(reach_) / one_second),
+                    small(theme_.quiet, Align::right));
     }
 
     std::vector<Slice> slices_of(LoadRun run) const {
@@ -136,26 +134,20 @@ private:
     void paint_head() {
         const Slice last = slices_.empty() ? Slice{} : slices_.back();
         struct Entry {
-            Bilingual words;
-            Bilingual brief;
+            Translatable words;
+            Translatable brief;
             double value = 0;
             Colour colour;
             bool filled = false;
         };
         std::vector<Entry> entries{
-            {{"arrivals/s", "每秒到达"}, {"arrive/s", "到达/秒"}, last.arriving, theme_.leader},
-            {{"processed/s", "每秒处理"}, {"done/s", "处理/秒"}, last.serving, theme_.consumer},
-            {{"not processed yet", "尚未处理"},
-             {"waiting", "等待中"},
-             static_cast<double>(waiting(sum_)),
-             faded(theme_.in_sync, 0.5),
-             true}};
+            {msg("arrivals/s"), msg("arrive/s"), last.arriving, theme_.leader},
+            {msg("processed/s"), msg("done/s"), last.serving, theme_.consumer},
+            {msg("not processed yet"), msg("waiting"), static_cast<double>(waiting(sum_)),
+             faded(theme_.in_sync, 0.5), true}};
         if (sum_.refused > 0)
-            entries.push_back({{"rejected/s", "每秒拒绝"},
-                               {"rejected/s", "拒绝/秒"},
-                               last.refusing,
-                               faded(theme_.harm, 0.5),
-                               true});
+            entries.push_back({msg("rejected/s"), msg("rejected/s"), last.refusing,
+                               faded(theme_.harm, 0.5), true});
         bool brief = false;
         const auto text_of = [&](const Entry& entry) {
             return fmt::format("{}  {}", easel_.say(brief ? entry.brief : entry.words),
@@ -187,7 +179,7 @@ private:
     }
 
     /// Its lines at round numbers, and above it what they count.
-    void paint_axis(const Rect& chart, std::int64_t top, const Bilingual& unit) {
+    void paint_axis(const Rect& chart, std::int64_t top, const Translatable& unit) {
         const Pen thin{.colour = theme_.link, .width = theme_.line * 0.6 * scale_};
         // In a low chart only every other line has a number.
         const int every = chart.height < small_ * 1.5 * axis_lines ? 2 : 1;
@@ -204,8 +196,8 @@ private:
     }
 
     void paint_axes() {
-        paint_axis(rates_, rate_top_, {"records/s", "每秒消息数"});
-        paint_axis(lags_, lag_top_, {"waiting records", "等待处理的消息数"});
+        paint_axis(rates_, rate_top_, msg("records/s"));
+        paint_axis(lags_, lag_top_, msg("waiting records"));
         for (int i = 0; i <= axis_lines; ++i)
             easel_.text({place_.x + place_.width * i / axis_lines - small_ * 4, place_.bottom() + 4,
                          small_ * 8, small_ * 1.6},
@@ -224,7 +216,7 @@ private:
     }
 
     /// Between two rates. `words` stand at its center of gravity, if they fit there.
-    void paint_area(const auto& low, const auto& high, Colour fill, const Bilingual& words) {
+    void paint_area(const auto& low, const auto& high, Colour fill, const Translatable& words) {
         std::vector<Point> outline{{rates_.x, rates_.bottom()}};
         std::vector<Point> floor;
         double area = 0, moment = 0;
@@ -255,11 +247,12 @@ private:
         const auto served = [](const Slice& one) { return one.serving; };
         paint_area([](const Slice&) { return 0.0; },
                    [&](const Slice& one) { return std::min(accepted(one), one.serving); },
-                   faded(theme_.consumer, 0.3), {"processed", "已处理"});
-        paint_area(served, accepted, faded(theme_.in_sync, 0.5), {"queued", "排队"});
-        paint_area(accepted, served, faded(theme_.in_sync, 0.5), {"processed later", "稍后处理"});
-        paint_area(accepted, [](const Slice& one) { return one.arriving; }, faded(theme_.harm, 0.5),
-                   {"rejected", "被拒绝"});
+                   faded(theme_.consumer, 0.3), msg("processed"));
+        paint_area(served, accepted, faded(theme_.in_sync, 0.5), msg("queued"));
+        paint_area(accepted, served, faded(theme_.in_sync, 0.5), msg("processed later"));
+        paint_area(
+            accepted, [](const Slice& one) { return one.arriving; }, faded(theme_.harm, 0.5),
+            msg("rejected"));
     }
 
     void paint_line(double Slice::* value, Colour colour, double width) {

@@ -143,11 +143,11 @@ private:
 
     std::string name_of(const Cell& cell) const {
         if (const LogTransaction* ended = cell.batch.control ? transaction_of(cell) : nullptr)
-            return std::string(ended->is_committed ? easel_.say({"commit marker", "提交标记"})
-                                                   : easel_.say({"abort marker", "中止标记"}));
-        if (cell.batch.control) return std::string(easel_.say({"control record", "控制消息"}));
+            return std::string(ended->is_committed ? easel_.say("commit marker")
+                                                   : easel_.say("abort marker"));
+        if (cell.batch.control) return easel_.say("control record");
         if (cell.record) return to_string(*cell.record, moment_.view.names());
-        return fmt::format("{} {}", easel_.say({"record at", "消息，偏移量"}), cell.offset.value);
+        return fmt::format("{} {}", easel_.say("record at"), cell.offset.value);
     }
 
     bool is_late(const Cell& cell) const {
@@ -161,24 +161,20 @@ private:
     std::string facts_of(const Cell& cell, int copies) const {
         const ReplicaView& replica = *row_.replica;
         std::string facts = fmt::format(
-            "{} {}, {}, {}, e{}", easel_.say({"offset", "偏移量"}), cell.offset.value,
-            cell.offset < committed_end_ ? easel_.say({"committed", "已提交"})
-                                         : easel_.say({"not committed yet", "尚未提交"}),
-            cell.offset < replica.synced ? easel_.say({"synced", "已刷盘"})
-                                         : easel_.say({"in the page cache", "仅在页缓存"}),
+            "{} {}, {}, {}, e{}", easel_.say("offset"), cell.offset.value,
+            cell.offset < committed_end_ ? easel_.say("committed")
+                                         : easel_.say("not committed yet"),
+            cell.offset < replica.synced ? easel_.say("synced") : easel_.say("in the page cache"),
             cell.batch.epoch.value);
         if (cell.batch.count > 1)
-            facts += fmt::format(", {} {}", easel_.say({"batch of", "批次大小"}), cell.batch.count);
+            facts += fmt::format(", {} {}", easel_.say("batch of"), cell.batch.count);
         if (const LogTransaction* transaction = transaction_of(cell);
             transaction && !cell.batch.control)
             facts += fmt::format(", {}", easel_.say(state_of(*transaction)));
         if (is_late(cell)) facts += fmt::format(", {}", easel_.say(late_words));
         if (is_tombstone(cell)) facts += fmt::format(", {}", easel_.say(tombstone_words));
-        if (replica.log.is_damaged(cell.offset))
-            facts += easel_.say({", corrupted on disk", "，磁盘上已损坏"});
-        if (copies > 1)
-            facts += fmt::format(", {} {}", easel_.say({"copies in this log:", "日志中的份数："}),
-                                 copies);
+        if (replica.log.is_damaged(cell.offset)) facts += easel_.say(", corrupted on disk");
+        if (copies > 1) facts += fmt::format(", {} {}", easel_.say("copies in this log:"), copies);
         return facts;
     }
 
@@ -262,9 +258,7 @@ private:
         const EntityIndex mark = easel_.entity(
             EntityKind::mark, fmt::format("mark:compacted:{}#{}", id_, gap.from.value),
             {plan_.x_of(from), top(), plan_.x_of(to) - plan_.x_of(from), plan_.cell},
-            std::string(easel_.say({"compacted", "已压实"})),
-            std::string(easel_.say(
-                {"replaced by later records with the same keys", "同键的后续消息取代了它们"})));
+            easel_.say("compacted"), easel_.say("replaced by later records with the same keys"));
         easel_.line({plan_.x_of(from) + 4, y}, {plan_.x_of(to) - 4, y},
                     {.colour = theme_.quiet, .width = line(), .dash = Dash::dotted}, mark);
     }
@@ -276,11 +270,10 @@ private:
         if (to <= from) return;
         const double y = top() + plan_.cell + 1;
         const Rect bounds{plan_.x_of(to) - 5, y - 2, 7, 7};
-        const EntityIndex mark = easel_.entity(
-            EntityKind::mark, "mark:synced:" + id_, bounds,
-            fmt::format("{} {}", easel_.say({"synced", "已刷盘"}), row_.replica->synced.value),
-            std::string(
-                easel_.say({"records below it survive a power loss", "在它之下断电也不会丢失"})));
+        const EntityIndex mark =
+            easel_.entity(EntityKind::mark, "mark:synced:" + id_, bounds,
+                          fmt::format("{} {}", easel_.say("synced"), row_.replica->synced.value),
+                          easel_.say("records below it survive a power loss"));
         const Pen pen{.colour = theme_.ink, .width = 2.4 * line()};
         easel_.line({plan_.x_of(from) + 2, y}, {plan_.x_of(to) - 2, y}, pen, mark);
         easel_.line({plan_.x_of(to) - 2, y}, {plan_.x_of(to) - 2, y + 5 * plan_.scale},
@@ -371,18 +364,18 @@ void paint_lost(Easel& easel, const Moment& moment, const LogsPlan& plan) {
     TextStyle style{.size = plan.small, .bold = true, .colour = theme.violation};
     easel.box(row, 7 * plan.scale, {theme.harm_tint}, {});
     const Rect title{plan.legend_x, row.y, plan.cells_x - plan.legend_x - 2, row.height};
-    const Bilingual words = words_for(plan.ghosts);
+    const Translatable words = words_for(plan.ghosts);
     const bool fits = text_width(easel.say(words), style) <= title.width;
-    easel.text(title, easel.say(fits ? words : Bilingual{"lost", "丢失"}), style);
+    easel.text(title, easel.say(fits ? words : msg("lost")), style);
     easel.text({plan.values_x, row.y, plan.values_width, row.height},
-               fmt::format("{} {}", easel.say({"lost", "丢失"}), plan.ghosts.size()), style);
+               fmt::format("{} {}", easel.say("lost"), plan.ghosts.size()), style);
     style.align = Align::centre;
     for (const Ghost& ghost : std::views::reverse(plan.ghosts)) {
         if (!plan.shows(ghost.before)) continue;
         const Rect card{plan.x_of(ghost.before) + 1.5, row.y + 3, plan.column - 3, row.height - 6};
         const std::string name = to_string(ghost.record, moment.view.names());
         Sketch& sketch = easel.of(easel.entity(EntityKind::mark, "mark:lost:" + name, card, name,
-                                               std::string(easel.say(words_for({&ghost, 1})))));
+                                               easel.say(words_for({&ghost, 1}))));
         draw_card_shape(sketch, card, {theme.panel},
                         {theme.harm, theme.line * plan.scale, Dash::dashed});
         sketch.text(

@@ -46,7 +46,6 @@ public:
     }
 
 private:
-    std::string_view say(const Bilingual& words) const { return easel_.say(words); }
     TextStyle small(Colour colour, bool bold = false) const {
         return {.size = plan_.small, .bold = bold, .colour = colour};
     }
@@ -67,33 +66,31 @@ private:
                 moment_.scenario.is_real(node) ||
                 (client != nullptr && client->consumer && !client->consumer->process.given);
         }
-        return only_polls ? fmt::format("{} {}", say({"polled", "已取得"}), polled)
-                          : fmt::format("{} {}", say({"processed", "已处理"}), processed);
+        return only_polls ? fmt::format("{} {}", easel_.say("polled"), polled)
+                          : fmt::format("{} {}", easel_.say("processed"), processed);
     }
     std::string offset_text(core::Offset offset) const {
-        return fmt::format("{} {}",
-                           row_.is_share_group() ? say({"start offset", "起始偏移量"})
-                                                 : say({"committed", "已提交"}),
-                           offset.value);
+        return fmt::format(
+            "{} {}", row_.is_share_group() ? easel_.say("start offset") : easel_.say("committed"),
+            offset.value);
     }
     std::string position_text() const {
         if (row_.is_share_group()) {
             std::int64_t locked = 0;
             for (const SharedRecords& one : row_.owned->share.records)
                 if (one.state == SharedRecords::State::locked) locked += one.end - one.first;
-            return fmt::format("{} {}", say({"locked", "已锁定"}), locked);
+            return fmt::format("{} {}", easel_.say("locked"), locked);
         }
         if (const auto position = row_.position())
-            return fmt::format("{} {}", say({"position", "位置"}), position->value);
-        return std::string(row_.offline ? say({"position gone", "位置已丢"})
-                                        : say({"no position yet", "还没有位置"}));
+            return fmt::format("{} {}", easel_.say("position"), position->value);
+        return std::string(row_.offline ? easel_.say("position gone")
+                                        : easel_.say("no position yet"));
     }
     std::string facts() const {
-        if (row_.all.empty())
-            return std::string(say({"has read nothing yet", "还没有读取任何消息"}));
+        if (row_.all.empty()) return easel_.say("has read nothing yet");
         std::size_t in_work = 0;
         for (const Reading& one : row_.all) in_work += one.consumed->in_work.size();
-        return fmt::format("{}, {}, {} {}", position_text(), done_text(), say({"active", "处理中"}),
+        return fmt::format("{}, {}, {} {}", position_text(), done_text(), easel_.say("active"),
                            in_work);
     }
 
@@ -179,8 +176,7 @@ private:
         const EntityIndex repeated = easel_.entity(
             EntityKind::effect, fmt::format("effect:{}@{}#{}", effect, id_, at.value), badge,
             fmt::format("{} {}×", effect_name(effect, easel_.look().language), times),
-            fmt::format("{}: {}",
-                        say({"done more than once for this record", "对这条消息执行了不止一次"}),
+            fmt::format("{}: {}", easel_.say("done more than once for this record"),
                         fmt::join(by, ", ")));
         easel_.box(badge, 3, {.colour = theme_.violation}, {}, repeated);
         easel_.text(badge, text, style, repeated);
@@ -193,9 +189,7 @@ private:
         const double y = row_.rect.y;
         const EntityIndex mark = easel_.entity(
             EntityKind::mark, "mark:committed:" + id_, {x - 4, y - 2, 8, plan_.small * 1.7},
-            offset_text(*committed),
-            std::string(
-                say({"where the group resumes after a restart", "重启之后，组从这里继续"})));
+            offset_text(*committed), easel_.say("where the group resumes after a restart"));
         easel_.line({x, y - 2}, {x, y + plan_.small * 1.5},
                     {.colour = theme_.ink, .width = 2.4 * theme_.line * plan_.scale}, mark);
     }
@@ -204,14 +198,14 @@ private:
     std::string committed_text() const {
         const auto position = row_.position();
         if (position && commits_now(moment_, *row_.owned, *position))
-            return std::string(say({"commit in flight", "提交在途中"}));
+            return easel_.say("commit in flight");
         const auto& committed = row_.owned->committed;
         if (!committed)
-            return std::string(plan_.is_narrow ? say({"committed –", "已提交 –"})
-                                               : say({"no offset committed", "尚未提交偏移量"}));
+            return std::string(plan_.is_narrow ? easel_.say("committed –")
+                                               : easel_.say("no offset committed"));
         std::string text = offset_text(*committed);
         if (const auto lag = lag_of(moment_, *row_.owned); lag && !plan_.is_narrow)
-            text += fmt::format("   {} {}", say({"lag", "落后"}), lag->records);
+            text += fmt::format("   {} {}", easel_.say("lag"), lag->records);
         return text;
     }
     void paint_values() {
@@ -236,17 +230,16 @@ private:
         // Not "lag": Kafka's tools count that from the committed offset.
         if (const auto position = row_.position())
             first = and_also(std::move(first),
-                             fmt::format("{} {}", say({"unread", "未读"}),
+                             fmt::format("{} {}", easel_.say("unread"),
                                          std::max<std::int64_t>(plan_.leader_hw() - *position, 0)));
         easel_.text(upper, first, small(theme_.ink, true), entity_);
         std::size_t in_work = 0;
         for (const Reading& one : row_.all) in_work += one.consumed->in_work.size();
-        easel_.text(
-            lower,
-            in_work == 0
-                ? finished
-                : and_also(finished, fmt::format("{} {}", say({"active", "处理中"}), in_work)),
-            small(theme_.ink), entity_);
+        easel_.text(lower,
+                    in_work == 0
+                        ? finished
+                        : and_also(finished, fmt::format("{} {}", easel_.say("active"), in_work)),
+                    small(theme_.ink), entity_);
     }
 
     Easel& easel_;
@@ -267,11 +260,11 @@ void paint_reader(Easel& easel, const Moment& moment, const LogsPlan& plan, cons
 
 std::string reader_state(const ReaderRow& row, std::string_view language) {
     if (!row.is_shared)
-        return std::string(row.offline ? Bilingual{"offline", "离线"}.in(language)
-                                       : Bilingual{"consumer", "消费者"}.in(language));
+        return std::string(row.offline ? msg("offline").in(language)
+                                       : msg("consumer").in(language));
     if (row.owned == nullptr || row.owned->assigned == trace::Name{})
-        return std::string(Bilingual{"unassigned", "无人读取"}.in(language));
-    const Bilingual does = row.offline ? Bilingual{"offline", "离线"} : Bilingual{"reads", "读取"};
+        return std::string(msg("unassigned").in(language));
+    const Translatable does = row.offline ? msg("offline") : msg("reads");
     return fmt::format("{} {}", row.node, does.in(language));
 }
 

@@ -20,10 +20,9 @@ void paint_range(Easel& easel, const LogsPlan& plan, const ReplicaRow& row,
     const double y = row.rect.y + plan.lane - (1.5 + 3.5 * track) * plan.scale;
     const EntityIndex mark = easel.entity(
         EntityKind::mark, fmt::format("mark:transaction:{}#{}", id, transaction.first.value),
-        {left, y - 2, right - left, 4}, std::string(easel.say(state_of(transaction))),
-        fmt::format(
-            fmt::runtime(easel.say({"producer {}, from offset {}", "生产者 {}，从偏移量 {} 起"})),
-            transaction.producer.value, transaction.first.value));
+        {left, y - 2, right - left, 4}, easel.say(state_of(transaction)),
+        easel.say("producer {}, from offset {}", transaction.producer.value,
+                  transaction.first.value));
     const Colour colour = !transaction.marker        ? theme.out_of_sync
                           : transaction.is_committed ? theme.good
                                                      : theme.quiet;
@@ -53,13 +52,11 @@ void paint_stable_offset(Easel& easel, const LogsPlan& plan, const ReplicaRow& r
     const double left = plan.x_of(std::max(lso, plan.first));
     const double top = row.rect.y + 2;
     const double bottom = row.rect.bottom() - plan.base;
-    const EntityIndex mark = easel.entity(
-        EntityKind::mark, "mark:lso:" + id, {left - 3, top, 9, bottom - top},
-        fmt::format("LSO {}", lso.value),
-        fmt::format(fmt::runtime(easel.say(
-                        {"read_committed consumers stop here; offsets {} to {} are held back",
-                         "read_committed 消费者读到这里为止；偏移量 {} 到 {} 被挡住"})),
-                    lso.value, replica.hw.value - 1));
+    const EntityIndex mark =
+        easel.entity(EntityKind::mark, "mark:lso:" + id, {left - 3, top, 9, bottom - top},
+                     fmt::format("LSO {}", lso.value),
+                     easel.say("read_committed consumers stop here; offsets {} to {} are held back",
+                               lso.value, replica.hw.value - 1));
     easel.box({left, top, plan.x_of(std::min(replica.hw, plan.last())) - left, bottom - top}, 0,
               {.colour = faded(theme.out_of_sync, 0.22)}, {}, mark);
     if (!plan.shows_boundary(lso)) return;
@@ -73,10 +70,10 @@ void paint_stable_offset(Easel& easel, const LogsPlan& plan, const ReplicaRow& r
 
 }  // namespace
 
-Bilingual state_of(const LogTransaction& transaction) {
-    if (!transaction.marker) return {"open transaction", "未结束的事务"};
-    if (transaction.is_committed) return {"committed transaction", "已提交的事务"};
-    return {"aborted transaction", "已中止的事务"};
+Translatable state_of(const LogTransaction& transaction) {
+    if (!transaction.marker) return msg("open transaction");
+    if (transaction.is_committed) return msg("committed transaction");
+    return msg("aborted transaction");
 }
 
 void paint_transactions(Easel& easel, const LogsPlan& plan, const ReplicaRow& row,

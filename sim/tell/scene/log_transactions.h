@@ -8,7 +8,7 @@
 
 namespace brokerscope::sim::scene {
 
-Bilingual state_of(const LogTransaction& transaction);
+Translatable state_of(const LogTransaction& transaction);
 /// `id`: `orders/0@broker-1`.
 void paint_transactions(Easel& easel, const LogsPlan& plan, const ReplicaRow& row,
                         const std::string& id);

@@ -43,7 +43,6 @@ public:
     }
 
 private:
-    std::string_view say(const Bilingual& words) const { return easel_.say(words); }
     TextStyle small(Colour colour, Align align = Align::left, bool bold = false) const {
         return {.size = plan_.small, .bold = bold, .align = align, .colour = colour};
     }
@@ -61,33 +60,28 @@ private:
 
     /// What the rare signs that are here mean.
     std::string signs() const {
-        std::vector<std::string_view> words;
+        std::vector<std::string> words;
         if (plan_.has_compacted())
-            words.push_back(
-                say({"dotted line: records removed by compaction", "点线：被日志压实删除的消息"}));
-        if (has_tombstone())
-            words.push_back(say({"slashed circle: tombstone", "斜线圆圈：墓碑消息，没有值"}));
+            words.push_back(easel_.say("dotted line: records removed by compaction"));
+        if (has_tombstone()) words.push_back(easel_.say("slashed circle: tombstone"));
         if (std::ranges::any_of(plan_.replicas, [](const ReplicaRow& row) {
                 return !row.replica->log.transactions().empty();
             }))
-            words.push_back(say(
-                {"line above records: a transaction (dashed: open) · C, A: commit or abort marker "
-                 "· "
-                 "struck through: aborted · LSO: last stable offset, where read_committed stops",
-                 "消息上方的线：一个事务（虚线：未结束） · C、A：提交或中止标记 · 删除线：已中止 · "
-                 "LSO：read_committed 读到这里为止"}));
-        if (plan_.has_damaged())
-            words.push_back(say({"crack: corrupted on disk", "裂纹：磁盘上已损坏"}));
-        std::vector<std::string_view> troubles;
+            words.push_back(easel_.say(
+                "line above records: a transaction (dashed: open) · C, A: commit or abort marker "
+                "· "
+                "struck through: aborted · LSO: last stable offset, where read_committed stops"));
+        if (plan_.has_damaged()) words.push_back(easel_.say("crack: corrupted on disk"));
+        std::vector<std::string> troubles;
         for (const ReplicaRow& row : plan_.replicas)
             for (const DiskSign& sign : disks_.of(row.node))
-                if (lies_there(row, sign)) troubles.push_back(say(words_of(sign.trouble)));
+                if (lies_there(row, sign)) troubles.push_back(easel_.say(words_of(sign.trouble)));
         std::ranges::sort(troubles);
         troubles.erase(std::ranges::unique(troubles).begin(), troubles.end());
         std::string all = fmt::format("{}", fmt::join(words, " · "));
         if (!troubles.empty())
-            all += fmt::format("{}{}{}", all.empty() ? "" : " · ", say({"drum: ", "圆柱："}),
-                               fmt::join(troubles, say({", ", "、"})));
+            all += fmt::format("{}{}{}", all.empty() ? "" : " · ", easel_.say("drum: "),
+                               fmt::join(troubles, easel_.say(", ")));
         return all;
     }
 
@@ -123,17 +117,15 @@ private:
             hw = std::max(hw, one.hw);
             lso = std::max({lso, one.log_start, one.log.last_stable_offset(one.hw)});
         }
-        if (leader < 0)
-            return fmt::format("{} · LEO {}", say({"no leader", "无 Leader"}), end.value);
+        if (leader < 0) return fmt::format("{} · LEO {}", easel_.say("no leader"), end.value);
         if (lso < hw) return fmt::format("LSO {} · HW {} · LEO {}", lso.value, hw.value, end.value);
         // A single partition has room for the names behind the short forms.
-        const Bilingual full{"leader {} · high watermark (HW) {} · log end (LEO) {}",
-                             "Leader {} · 高水位（HW） {} · 日志末端（LEO） {}"};
-        std::string text = fmt::format(fmt::runtime(say(full)), leader, hw.value, end.value);
+        const Translatable full = msg("leader {} · high watermark (HW) {} · log end (LEO) {}");
+        std::string text = easel_.say(full, leader, hw.value, end.value);
         if (plan_.partitions.size() == 1 &&
             text_width(text, small(theme_.quiet)) < plan_.tabs.width * 0.6)
             return text;
-        return fmt::format("{} {} · HW {} · LEO {}", say({"leader", "Leader"}), leader, hw.value,
+        return fmt::format("{} {} · HW {} · LEO {}", easel_.say("leader"), leader, hw.value,
                            end.value);
     }
 
@@ -190,7 +182,7 @@ private:
     }
 
     std::string more_tabs(std::size_t count) const {
-        return fmt::format("{}{}", say({"+", "还有 "}), count);
+        return fmt::format("{}{}", easel_.say("+"), count);
     }
 
     void paint_more(Rect rect, const std::string& next, std::size_t count) {
@@ -218,7 +210,7 @@ private:
 
     void paint_axis() {
         easel_.text({plan_.legend_x, plan_.axis.y, plan_.legend_width, plan_.axis.height},
-                    say({"offset", "偏移量"}), small(theme_.quiet));
+                    easel_.say("offset"), small(theme_.quiet));
         const double width = text_width(std::to_string(plan_.last().value), small(theme_.quiet));
         std::int64_t every = 1;
         while (static_cast<double>(every) * plan_.column < width + 6)
@@ -241,7 +233,7 @@ private:
         const std::int64_t before = plan_.first - plan_.begin;
         const std::int64_t behind = plan_.end - plan_.last();
         const auto more = [&](std::int64_t count) {
-            return fmt::format(fmt::runtime(say({"{} more", "还有 {} 条"})), count);
+            return easel_.say(msg("records", "{} more"), count);
         };
         const Rect strip{plan_.cells_x, plan_.map.y + plan_.map.height * 0.3,
                          plan_.column * static_cast<double>(plan_.columns), plan_.map.height * 0.4};
@@ -260,16 +252,15 @@ private:
                      plan_.map.height},
                     more(before), small(theme_.quiet, Align::right));
         map_button("button:logs-earlier", plan_.cells_x - button * 1.3, -1, before > 0,
-                   say({"earlier offsets", "更早的偏移量"}));
+                   easel_.say("earlier offsets"));
         const double right = strip.right() + button * 0.3;
-        map_button("button:logs-later", right, 1, behind > 0,
-                   say({"later offsets", "更晚的偏移量"}));
+        map_button("button:logs-later", right, 1, behind > 0, easel_.say("later offsets"));
         easel_.text({right + button * 1.3, plan_.map.y, plan_.map.right() - right - button * 2.6,
                      plan_.map.height},
                     more(behind), small(theme_.quiet));
         if (behind > 0)
             map_button("button:logs-end", plan_.map.right() - button * 1.3, 2, true,
-                       say({"follow the end", "跟随末尾"}));
+                       easel_.say("follow the end"));
     }
 
     void map_button(std::string id, double x, int direction, bool enabled, std::string_view name) {
@@ -299,12 +290,10 @@ private:
             row.replica->epoch.value < 0 ? "" : fmt::format(" · e{}", row.replica->epoch.value);
         switch (row.state) {
             case ReplicaState::leader: return "Leader" + epoch;
-            case ReplicaState::old_leader:
-                return std::string(say({"old leader", "旧 Leader"})) + epoch;
-            case ReplicaState::in_sync: return std::string(say({"Follower", "Follower"})) + epoch;
-            case ReplicaState::out_of_sync:
-                return std::string(say({"out of sync", "不同步"})) + epoch;
-            case ReplicaState::offline: return std::string(say({"offline", "离线"}));
+            case ReplicaState::old_leader: return easel_.say("old leader") + epoch;
+            case ReplicaState::in_sync: return easel_.say("Follower") + epoch;
+            case ReplicaState::out_of_sync: return easel_.say("out of sync") + epoch;
+            case ReplicaState::offline: return easel_.say("offline");
         }
         return {};
     }
@@ -312,9 +301,8 @@ private:
     std::string replica_facts(const ReplicaRow& row) const {
         const ReplicaView& replica = *row.replica;
         return fmt::format("{}, HW {}, LEO {}, {} {}, {} {}", state_text(row), replica.hw.value,
-                           replica.log_end.value, say({"synced to", "已刷盘到"}),
-                           replica.synced.value, say({"log start", "日志起点"}),
-                           replica.log_start.value);
+                           replica.log_end.value, easel_.say("synced to"), replica.synced.value,
+                           easel_.say("log start"), replica.log_start.value);
     }
 
     void paint_strip(const ReplicaRow& row, EntityIndex entity) {
@@ -353,7 +341,7 @@ private:
             const std::string_view language = easel_.look().language;
             const EntityIndex mark = easel_.entity(
                 EntityKind::mark, sign.id(row.node), disk,
-                fmt::format("{}{}{}", row.node, say({": ", "："}), sign.title(language)),
+                fmt::format("{}{}{}", row.node, easel_.say(": "), sign.title(language)),
                 sign.meaning(language));
             draw_disk(easel_.of(mark), sign.trouble, disk, theme_, theme_.line * plan_.scale * 0.8);
             room.x += disk.width + plan_.small * 0.35;
@@ -393,7 +381,8 @@ private:
         const std::string id = fmt::format("{}@{}", partition_, row.node);
         const EntityIndex entity = easel_.entity(
             EntityKind::replica, "replica:" + id, row.rect,
-            fmt::format("{} {} {}", partition_, say({"on", "在"}), row.node), replica_facts(row));
+            fmt::format("{} {} {}", partition_, easel_.say(msg("a broker", "on")), row.node),
+            replica_facts(row));
         paint_strip(row, entity);
         paint_legend(row, entity);
         paint_transactions(easel_, plan_, row, id);
@@ -416,8 +405,8 @@ private:
             const std::string name = fmt::format("HW {}", replica.hw.value);
             const EntityIndex mark = easel_.entity(
                 EntityKind::mark, "mark:hw:" + id, {x - head - 2, top, head + 4, lane}, name,
-                std::string(say({"records below it are committed, as far as this replica knows",
-                                 "在它之下的消息已提交（就该副本所知）"})));
+
+                easel_.say("records below it are committed, as far as this replica knows"));
             easel_.line({x, top}, {x, bottom}, pen(theme_.good, 1.7), mark);
             if (named)
                 easel_.polygon({{x, top}, {x - head, top + lane / 2}, {x, top + lane}},
@@ -429,10 +418,9 @@ private:
         if (plan_.shows_boundary(replica.log_end)) {
             const double x = plan_.x_of(replica.log_end) + apart;
             const std::string name = fmt::format("LEO {}", replica.log_end.value);
-            const EntityIndex mark = easel_.entity(
-                EntityKind::mark, "mark:leo:" + id, {x - 2, top, head + 4, lane}, name,
-                std::string(
-                    say({"the next record gets this offset", "下一条消息将得到这个偏移量"})));
+            const EntityIndex mark =
+                easel_.entity(EntityKind::mark, "mark:leo:" + id, {x - 2, top, head + 4, lane},
+                              name, easel_.say("the next record gets this offset"));
             easel_.line({x, top}, {x, bottom}, pen(theme_.quiet, 0.9), mark);
             if (named)
                 easel_.box({x, top + (lane - head) / 2, head, head}, 0, {.colour = theme_.panel},
@@ -445,7 +433,7 @@ private:
             const double x = plan_.x_of(replica.log_start);
             const EntityIndex mark = easel_.entity(
                 EntityKind::mark, "mark:start:" + id, {x - 3, top, 9, bottom - top},
-                fmt::format("{} {}", say({"log start", "日志起点"}), replica.log_start.value));
+                fmt::format("{} {}", easel_.say("log start"), replica.log_start.value));
             easel_.line({x, top + lane}, {x, bottom}, pen(theme_.quiet, 1.7), mark);
             easel_.line({x, bottom}, {x + 6, bottom}, pen(theme_.quiet, 1.7), mark);
         }
@@ -482,10 +470,10 @@ private:
         if (plan_.has_synced()) {
             easel_.line({all.x, middle + 1}, {all.x + head + 1, middle + 1}, pen(theme_.ink, 2.4),
                         entity);
-            second = fmt::format("{} {}   ", say({"synced", "已刷盘"}), replica.synced.value);
+            second = fmt::format("{} {}   ", easel_.say("synced"), replica.synced.value);
         }
         if (replica.log_start.value > 0)
-            second += fmt::format("{} {}", say({"start", "起点"}), replica.log_start.value);
+            second += fmt::format("{} {}", easel_.say("start"), replica.log_start.value);
         easel_.text({text, top + line, all.right() - text, line}, second, small(theme_.ink),
                     entity);
     }
@@ -500,8 +488,7 @@ private:
 
 DrawList nothing_yet(const Look& look) {
     Easel easel(look);
-    easel.text({0, 0, look.size.width, look.size.height},
-               easel.say({"There is no partition yet.", "还没有分区。"}),
+    easel.text({0, 0, look.size.width, look.size.height}, easel.say("There is no partition yet."),
                {.size = look.theme.text, .align = Align::centre, .colour = look.theme.quiet});
     return std::move(easel).finish();
 }

@@ -1,5 +1,6 @@
 #include "sim/tell/scene/logs_plan.h"
 
+#include "sim/language/speech.h"
 #include "sim/tell/scene/log_cells.h"
 #include "sim/tell/scene/log_readers.h"
 #include "sim/tell/scene/membership.h"
@@ -206,13 +207,13 @@ double widest(std::initializer_list<std::string> texts, const TextStyle& style) 
 
 void set_columns(LogsPlan& plan, const Moment& moment, const Look& look,
                  const LogsOptions& options) {
-    const auto say = [&](Bilingual words) { return std::string(words.in(look.language)); };
+    const Speech say(look.language);
     const TextStyle bold{.size = plan.text, .bold = true};
     const TextStyle small{.size = plan.small};
     plan.is_narrow = look.size.width < plan.small * 50;
     double legend = plan.is_narrow
                         ? text_width("Follower · e8", {.size = plan.small, .bold = true}) + 1
-                        : widest({say({"out of sync · e88", "旧 Leader · e88"})}, small);
+                        : widest({say("out of sync · e88")}, small);
     for (const ReplicaRow& row : plan.replicas)
         legend = std::max(legend, text_width(row.node, bold));
     for (const ReaderRow& row : plan.readers)
@@ -230,15 +231,14 @@ void set_columns(LogsPlan& plan, const Moment& moment, const Look& look,
     plan.legend_width = std::min(legend, look.size.width * 0.2);
     const std::string figure(std::to_string(plan.end.value).size(), '8');
     plan.values_width =
-        widest({"HW " + figure + "    LEO " + figure, say({"synced ", "已刷盘 "}) + figure,
-                say({"position ", "位置 "}) + figure + say({"   lag ", "   落后 "}) + figure,
-                plan.has_members() ? say({"committed ", "已提交 "}) + figure + "   lag " + figure
-                                   : ""},
+        widest({"HW " + figure + "    LEO " + figure, say("synced ") + figure,
+                say("position ") + figure + say("   lag ") + figure,
+                plan.has_members() ? say("committed ") + figure + "   lag " + figure : ""},
                small) +
         4 * plan.small;
     if (plan.is_narrow)
         plan.values_width =
-            widest({"LEO " + figure, say({"committed ", "已提交 "}) + figure}, small) + plan.small;
+            widest({"LEO " + figure, say("committed ") + figure}, small) + plan.small;
     plan.values_x = look.size.width - edge - pad - plan.values_width;
     plan.cells_x = plan.legend_x + plan.legend_width + text_width("HW", small) + plan.small + pad;
     const double room = plan.values_x - plan.cells_x - text_width("LEO", small) - plan.small - pad;

@@ -75,7 +75,7 @@ private:
         return sheet_.log.x + 95 + 94 * static_cast<double>(offset - first_slot());
     }
 
-    EntityIndex paint_part(std::string_view node, Point corner, double width, Bilingual role,
+    EntityIndex paint_part(std::string_view node, Point corner, double width, Translatable role,
                            std::string_view purpose) {
         const auto [x, top] = corner;
         const Rect box = at(x, top, width, height);
@@ -101,8 +101,8 @@ private:
         }
     }
 
-    void paint_client(const std::string& id, Point corner, Icon icon, Bilingual role,
-                      Bilingual purpose, std::span<const std::string> labels, Bilingual state,
+    void paint_client(const std::string& id, Point corner, Icon icon, Translatable role,
+                      Translatable purpose, std::span<const std::string> labels, Translatable state,
                       const CardStyle& card) {
         const auto [x, top] = corner;
         const EntityIndex entity = paint_part(id, corner, 210, role, easel_.say(purpose));
@@ -120,12 +120,9 @@ private:
         const std::string leader(name(log_->node));
         const std::string where =
             partition_text(log_->partition, moment_.view.names()) + "@" + leader;
-        const EntityIndex log = paint_part(
-            leader, sheet_.log, 676, {"Log", "日志"},
-            fmt::format(
-                fmt::runtime(easel_.say({"keeps them in order, on {}", "按顺序保存消息，位于 {}"})),
-                leader));
-        easel_.text(at(sheet_.log.x + 10, top + 128, 80, 32), easel_.say({"offset", "偏移量"}),
+        const EntityIndex log = paint_part(leader, sheet_.log, 676, msg("Log"),
+                                           easel_.say("keeps them in order, on {}", leader));
+        easel_.text(at(sheet_.log.x + 10, top + 128, 80, 32), easel_.say("offset"),
                     style(20, theme_.quiet), log);
         for (core::Offset offset = first_slot(); offset < first_slot() + slots; ++offset) {
             const Rect slot = at(slot_x(offset), top + 20, 84, 100);
@@ -141,7 +138,7 @@ private:
             const EntityIndex card =
                 easel_.entity(EntityKind::record, fmt::format("record:{}#{}", where, offset.value),
                               slot, to_string(*record, moment_.view.names()),
-                              fmt::format("{} {}", easel_.say({"offset", "偏移量"}), offset.value));
+                              fmt::format("{} {}", easel_.say("offset"), offset.value));
             draw_card(easel_.of(card), slot, numbered(labels_.of(*record, moment_.view.names())),
                       leader_card(theme_));
         }
@@ -158,9 +155,8 @@ private:
                     if (const auto record = record_of(range, offset, log_, moment_.index))
                         done.push_back(labels_.of(*record, moment_.view.names()));
         }
-        paint_client(id, sheet_.consumer, Icon::consumer, {"Consumer", "消费者"},
-                     {"reads them", "读取消息"}, done, {"processed", "已处理"},
-                     member_card(theme_, 0));
+        paint_client(id, sheet_.consumer, Icon::consumer, msg("Consumer"), msg("reads them"), done,
+                     msg("processed"), member_card(theme_, 0));
     }
 
     void paint_producer(const std::string& id) {
@@ -182,9 +178,8 @@ private:
                         .push_back(labels_.of(id, batch.records.record_at(i)));
             }
         }
-        paint_client(id, sheet_.producer, Icon::producer, {"Producer", "生产者"},
-                     {"writes records", "写入消息"}, waiting, {"waiting to be sent", "等待发送"},
-                     follower_card(theme_));
+        paint_client(id, sheet_.producer, Icon::producer, msg("Producer"), msg("writes records"),
+                     waiting, msg("waiting to be sent"), follower_card(theme_));
         if (!sent.empty() && log_ != nullptr) paint_request(sent, in_flight, request);
     }
 
@@ -245,16 +240,15 @@ private:
         const Point middle = on_arc(share);
         const double half = 29 * static_cast<double>(std::min(labels.size(), cards_max)) + 5;
         const Rect box = at(middle.x - half, middle.y - 35, 2 * half, 70);
-        const std::string words =
-            std::cmp_greater(records, cards_max)
-                ? fmt::format(fmt::runtime(easel_.say({"{} records", "{} 条消息"})), records)
-                : std::string(easel_.say({"one request", "一个请求"}));
+        const std::string words = std::cmp_greater(records, cards_max)
+                                      ? easel_.say("{} records", records)
+                                      : easel_.say("one request");
         const EntityIndex entity =
             request == nullptr
                 ? -1
                 : easel_.entity(EntityKind::message,
                                 fmt::format("message:{}", request->message.message.value), box,
-                                words, std::string(easel_.say({"in flight", "传输中"})));
+                                words, easel_.say("in flight"));
         easel_.box(box, 10 * scale_, {theme_.panel}, {theme_.leader, 1.5}, entity);
         paint_cards(labels, middle.x, middle.y - 27, leader_card(theme_), entity);
         easel_.text(at(middle.x - 80, middle.y - 64, 160, 24), words, style(19, theme_.ink, true),

@@ -142,10 +142,8 @@ public:
         if (rows_.empty()) {
             easel_.text(card_,
                         scenario::has_share_consumers(moment_.scenario)
-                            ? easel_.say({"Share consumers lock records, and own no partitions.",
-                                          "共享消费者锁定消息，不独占分区。"})
-                            : easel_.say({"No group member owns a partition yet.",
-                                          "还没有组成员分到分区。"}),
+                            ? easel_.say("Share consumers lock records, and own no partitions.")
+                            : easel_.say("No group member owns a partition yet."),
                         style(1, theme_.quiet, Align::centre));
             return std::move(easel_).finish();
         }
@@ -178,10 +176,7 @@ private:
         const std::string partition = partition_text(row.row->partition, moment_.view.names());
         return groups_.size() > 1 ? text_of(row.row->group) + ": " + partition : partition;
     }
-    template <class... Values>
-    std::string say(Bilingual words, const Values&... values) const {
-        return fmt::format(fmt::runtime(easel_.say(words)), values...);
-    }
+
     double x_of(core::Instant time) const {
         return bars_.x + bars_.width * static_cast<double>(std::max<std::int64_t>(time.ns, 0)) /
                              static_cast<double>(end_);
@@ -211,43 +206,39 @@ private:
         const Rect left{card_.x, card_.y, card_.width / 2, unit_ * 1.6};
         const Rect right{left.right(), left.y, left.width, left.height};
         easel_.text(left,
-                    groups_.size() > 1
-                        ? say({"Consumer groups", "消费者组"})
-                        : say({"Consumer group {}", "消费者组 {}"}, text_of(*groups_.begin())),
+                    groups_.size() > 1 ? easel_.say("Consumer groups")
+                                       : easel_.say("Consumer group {}", text_of(*groups_.begin())),
                     style(1.2, theme_.ink, Align::left, true));
-        const Bilingual counts = pauses == 0
-                                     ? Bilingual{"rebalances: {}", "重平衡 {} 次"}
-                                     : Bilingual{"rebalances: {} · pauses without a new owner: {}",
-                                                 "重平衡 {} 次 · 没换所有者的暂停 {} 次"};
+        const Translatable counts = pauses == 0
+                                        ? msg("rebalances: {}")
+                                        : msg("rebalances: {} · pauses without a new owner: {}");
         easel_.text({left.x, left.bottom(), left.width * 1.2, unit_ * 1.3},
-                    say(counts, rebalances, needless), style(0.9, theme_.quiet));
+                    easel_.say(counts, rebalances, needless), style(0.9, theme_.quiet));
         const std::string total =
-            say({"pauses: {} ({} in total)", "暂停 {} 次，共 {}"}, pauses, pause_text(paused));
-        const EntityIndex mark =
-            easel_.entity(EntityKind::mark, "mark:paused", right,
-                          say({"time without a consumer", "无人消费的时间"}), total);
+            easel_.say("pauses: {} ({} in total)", pauses, pause_text(paused));
+        const EntityIndex mark = easel_.entity(EntityKind::mark, "mark:paused", right,
+                                               easel_.say("time without a consumer"), total);
         easel_.text(right, total,
                     style(1.2, pauses > 0 ? theme_.violation : theme_.quiet, Align::right, true),
                     mark);
-        easel_.text(
-            {right.x, right.bottom(), right.width, unit_ * 1.3},
-            say({"{} of {} partitions paused now", "当前 {} / {} 个分区暂停"}, now, rows_.size()),
-            style(0.9, now > 0 ? theme_.violation : theme_.quiet, Align::right), mark);
+        easel_.text({right.x, right.bottom(), right.width, unit_ * 1.3},
+                    easel_.say("{} of {} partitions paused now", now, rows_.size()),
+                    style(0.9, now > 0 ? theme_.violation : theme_.quiet, Align::right), mark);
     }
 
     void paint_row(const OwnedSoFar& row, double y, double step) {
         const double height = step * 0.86;
         const bool has_text = height >= unit_ * 0.95;
         const std::string owner =
-            row.owner == trace::Name{} ? say({"no consumer", "无人消费"}) : text_of(row.owner);
+            row.owner == trace::Name{} ? easel_.say("no consumer") : text_of(row.owner);
         const EntityIndex entity =
             easel_.entity(EntityKind::mark,
                           fmt::format("mark:owner:{}@{}",
                                       partition_text(row.row->partition, moment_.view.names()),
                                       text_of(row.row->group)),
                           {card_.x, y, card_.width, height}, name_of(row),
-                          say({"{}; pauses: {} ({} in total)", "{}；暂停 {} 次，共 {}"}, owner,
-                              row.pauses.size(), pause_text(row.paused)));
+                          easel_.say("{}; pauses: {} ({} in total)", owner, row.pauses.size(),
+                                     pause_text(row.paused)));
         for (const Tenure& tenure : row.tenures) {
             const Rect bar{x_of(tenure.from), y, x_of(tenure.to) - x_of(tenure.from), height};
             const std::string member = text_of(tenure.member);
@@ -323,10 +314,10 @@ private:
         for (const auto& [name, node] : members) {
             const auto owned = std::ranges::count(rows_, node->name, &OwnedSoFar::owner);
             const bool down = is_down(node);
-            const std::string state = down ? say({"down", "已停止"})
+            const std::string state = down ? easel_.say("down")
                                       : node->state == ProcessState::paused
-                                          ? say({"paused", "暂停"})
-                                          : say({"owns {}", "{} 个分区"}, owned);
+                                          ? easel_.say("paused")
+                                          : easel_.say("owns {}", owned);
             const EntityIndex entity =
                 easel_.entity(EntityKind::node, "node:" + name, chip, name, state);
             easel_.box(chip, unit_ * 0.4, {down ? theme_.frame : colour_of(name)},

@@ -94,10 +94,10 @@ std::string RecordLabels::of(std::string_view client, std::int64_t number) const
 }
 
 std::string effect_name(std::string_view effect, std::string_view language) {
-    static constexpr Bilingual effects[] = {
-        {"charge", "扣款"},  {"show", "显示"},    {"entry", "记账"},    {"mail", "发邮件"},
-        {"email", "发邮件"}, {"stock", "扣库存"}, {"points", "加积分"}, {"apply", "入账"}};
-    const auto* known = std::ranges::find(effects, effect, &Bilingual::en);
+    static constexpr Translatable effects[] = {msg("charge"), msg("show"),  msg("entry"),
+                                               msg("mail"),   msg("email"), msg("stock"),
+                                               msg("points"), msg("apply")};
+    const auto* known = std::ranges::find(effects, effect, &Translatable::english);
     return std::string(known == std::end(effects) ? effect : known->in(language));
 }
 

@@ -2,7 +2,7 @@
 // What is written into a record's cell: its number, and in front of it as much of its maker's name
 // as is needed to tell makers apart.
 
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/catalog.h"
 #include "sim/tell/scene/moment.h"
 #include "sim/tell/scene/sketch.h"
 
@@ -59,7 +59,7 @@ struct LogCell {
 std::vector<LogCell> cells_of(const ReplicaView& replica, core::Offset from, core::Offset to,
                               const TraceIndex& index);
 
-inline constexpr Bilingual tombstone_words{"tombstone: no value", "墓碑消息：没有值"};
+inline constexpr Translatable tombstone_words = msg("tombstone: no value");
 /// A circle that is struck through, on the corner of a tombstone's cell.
 void draw_tombstone(Sketch& sketch, const Rect& cell, const Theme& theme, double line);
 

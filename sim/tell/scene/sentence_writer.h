@@ -2,8 +2,7 @@
 // What the sentences of all event families share. For event_sentence.cpp only.
 
 #include "sim/judge/trace/batch_identity.h"
-#include "sim/scenario/speech.h"
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/speech.h"
 #include "sim/tell/scene/event_sentence.h"
 
 #include <fmt/format.h>
@@ -18,18 +17,15 @@ namespace brokerscope::sim::scene {
 struct SentenceWriter {
     const trace::Event& event;
     const Teller& teller;
+    Speech say{teller.language};
 
-    template <class... Values>
-    std::string say(Bilingual words, const Values&... values) const {
-        return Speech(teller.language).format(words, fmt::make_format_args(values...));
-    }
     std::string_view name(trace::Name known) const { return teller.names.text(known); }
     std::string node() const { return std::string(name(event.node)); }
     std::string in(trace::Partition partition) const {
         return fmt::format("{}/{}", name(partition.topic), partition.index);
     }
     std::string broker(core::BrokerId id) const {
-        if (id == core::no_broker) return say({"no broker", "无"});
+        if (id == core::no_broker) return say("no broker");
         return fmt::format("broker-{}", id.value);
     }
     std::string brokers(const trace::BrokerList& list) const {
@@ -47,14 +43,14 @@ struct SentenceWriter {
     std::string records(std::int32_t first, std::int32_t count) const {
         std::string text = records_of(identity_of(teller.index, event), first, count, teller);
         if (!text.empty()) return text;
-        return count == 1 ? say({"1 record", "1 条消息"}) : say({"{} records", "{} 条消息"}, count);
+        return count == 1 ? say("1 record") : say("{} records", count);
     }
     std::string own(trace::RecordNumber first, std::int32_t count) const {
         const std::string client = node();
         if (count <= 1) return fmt::format("{}/{}", client, first.value);
         return fmt::format("{}/{}–{}", client, first.value, first.value + count - 1);
     }
-    /// The English plural suffix. Pass it last, so that the Chinese pattern can ignore it.
+    /// The English plural suffix. Pass it last, so that a translation can ignore it.
     static std::string_view plural(std::int64_t count) { return count == 1 ? "" : "s"; }
 };
 

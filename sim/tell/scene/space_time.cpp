@@ -127,7 +127,7 @@ public:
         for (const Lifeline& column : columns_) paint_head(column);
         if (rows_.empty())
             easel_.text({0, 0, easel_.look().size.width, easel_.look().size.height},
-                        easel_.say({"Nothing has happened yet.", "还什么都没有发生。"}),
+                        easel_.say("Nothing has happened yet."),
                         {.size = text_, .align = Align::centre, .colour = theme_.quiet});
         return std::move(easel_).finish();
     }
@@ -265,8 +265,7 @@ private:
         const bool runs = view != nullptr && view->state == ProcessState::up;
         const EntityIndex entity =
             easel_.entity(EntityKind::node, "node:" + column.node, rect, column.node,
-                          std::string(runs ? easel_.say({"up", "运行中"})
-                                           : easel_.say({"not running", "未运行"})));
+                          std::string(runs ? easel_.say("up") : easel_.say("not running")));
         easel_.box(rect, 5 * scale_,
                    {.colour = theme_.panel,
                     .hatch = runs ? Hatch::none : Hatch::diagonal,
@@ -305,9 +304,7 @@ private:
                         moment_.index.record_at(identity_of(moment_.index, *event), i))
                     text += " " + labels_.of(*record, moment_.view.names());
             if (batch->count > 3) text += fmt::format(" +{}", batch->count - 3);
-            if (batch->attempt > 1)
-                text += fmt::format(fmt::runtime(easel_.say({", try {}", "，第 {} 次"})),
-                                    batch->attempt);
+            if (batch->attempt > 1) text += easel_.say(", try {}", batch->attempt);
         }
         return text;
     }
@@ -392,7 +389,7 @@ private:
         const Point b{to->x - short_by, lost || over ? end : (begin + end) / 2};
         const bool request = sent->kind == trace::Kind::request;
         std::string what(core::to_string(sent->api));
-        what += request ? load_of(*sent) : std::string(easel_.say({" response", " 响应"}));
+        what += request ? load_of(*sent) : easel_.say(" response");
         if (!request && over) what += fetched(*sent, flight->ended);
         arrows_.push_back({sent, a, b, to->x, over, lost, std::move(what), {}});
     }
@@ -405,9 +402,9 @@ private:
         const EntityIndex entity =
             easel_.entity(EntityKind::message, fmt::format("message:{}", sent->message.value),
                           plate, fmt::format("{}: {} → {}", what, name(sent->from), name(sent->to)),
-                          std::string(lost   ? easel_.say({"lost", "丢失"})
-                                      : over ? easel_.say({"arrived", "已到达"})
-                                             : easel_.say({"in flight", "传输中"})));
+                          std::string(lost   ? easel_.say("lost")
+                                      : over ? easel_.say("arrived")
+                                             : easel_.say("in flight")));
         easel_.line(a, b, pen(colour, request ? 1.5 : 1, over ? Dash::solid : Dash::dashed),
                     entity);
         if (lost)
@@ -464,21 +461,17 @@ private:
     /// Names the records if they are known, and else the offsets.
     std::string truncated(const trace::Event& event, const trace::LogTruncated& cut) const {
         if (auto records = records_cut(event, cut); !records.empty())
-            return fmt::format(fmt::runtime(easel_.say({"truncates {}", "截掉 {}"})),
-                               ranges_text(std::move(records), moment_.view.names()));
-        if (cut.from - cut.to == 1)
-            return fmt::format(fmt::runtime(easel_.say({"truncates offset {}", "截掉偏移量 {}"})),
-                               cut.to.value);
-        return fmt::format(
-            fmt::runtime(easel_.say({"truncates offsets {}–{}", "截掉偏移量 {}–{}"})), cut.to.value,
-            cut.from.value - 1);
+            return easel_.say("truncates {}",
+                              ranges_text(std::move(records), moment_.view.names()));
+        if (cut.from - cut.to == 1) return easel_.say("truncates offset {}", cut.to.value);
+        return easel_.say("truncates offsets {}–{}", cut.to.value, cut.from.value - 1);
     }
 
     void place_marks(const Row& row) {
         std::map<std::string_view, std::vector<const trace::Event*>> by_node;
         for (const trace::Event* event : row.events)
             if (as<trace::MessageSent>(*event) == nullptr &&
-                as<trace::MessageDelivered>(*event) == nullptr && !word_of(*event).en.empty())
+                as<trace::MessageDelivered>(*event) == nullptr && !word_of(*event).english.empty())
                 by_node[name(place_of(*event))].push_back(event);
         for (const auto& [node, events] : by_node) {
             const auto column = std::ranges::find(columns_, node, &Lifeline::node);
@@ -502,7 +495,7 @@ private:
             }
             mark.grave = graves > 0;
             const TextStyle style = small({}, Align::left, mark.grave);
-            const std::string_view between = easel_.say({", ", "，"});
+            const std::string between = easel_.say(msg("between clauses", ", "));
             // If there is no room for all, the last ones go.
             do {
                 mark.text = fmt::format("{}", fmt::join(words, between));

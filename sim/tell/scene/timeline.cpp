@@ -103,7 +103,7 @@ public:
     DrawList paint() {
         const Rect ground{at_.from_x, 0, at_.width, at_.labels.bottom() + 6};
         ground_ = easel_.entity(
-            EntityKind::time, "time", ground, std::string(easel_.say({"virtual time", "虚拟时间"})),
+            EntityKind::time, "time", ground, easel_.say("virtual time"),
             fmt::format("{} / {}", clock_text(state_.cursor), clock_text(state_.horizon)));
         paint_status();
         if (at_.labels.height > 0) paint_ticks();
@@ -178,8 +178,7 @@ private:
                         at_.from_x - margin * at_.scale - 14, at_.row_height};
         const EntityIndex entity = easel_.entity(
             EntityKind::branch, fmt::format("branch:{}", row), name, branch.name,
-            branch.parent ? fmt::format("{} {}", easel_.say({"branches at", "分叉于"}),
-                                        clock_text(branch.from))
+            branch.parent ? fmt::format("{} {}", easel_.say("branches at"), clock_text(branch.from))
                           : std::string());
         easel_.text(name, branch.name,
                     small(current ? theme_.ink : theme_.quiet, Align::left, current), entity);

@@ -1,5 +1,5 @@
 // Which events a timeline marks, and what it calls them. See timeline.h.
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/speech.h"
 #include "sim/tell/scene/timeline.h"
 
 #include <fmt/format.h>
@@ -34,24 +34,16 @@ std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTabl
 std::optional<TimelineMark> rebalance_mark(const trace::GroupRebalancing& start, core::Instant time,
                                            std::string_view language) {
     if (start.generation == 0) return std::nullopt;
-    const std::string word(Bilingual{"Rebalance", "再均衡"}.in(language));
+    const std::string word(msg("Rebalance").in(language));
     // Like an election, it is how the cluster reacts, and so no part of a known future.
     return TimelineMark{.time = time, .kind = MarkKind::election, .word = word, .label = word};
 }
 
 std::string_view word_of(MarkKind kind, std::string_view language) {
-    constexpr std::array<Bilingual, 12> all{{{"fault", "故障"},
-                                             {"leader elected", "选出 Leader"},
-                                             {"log truncated", "日志截断"},
-                                             {"retry", "重试"},
-                                             {"message lost", "报文丢失"},
-                                             {"alarm", "报警"},
-                                             {"your action", "你的操作"},
-                                             {"violation", "违反保证"},
-                                             {"planned action", "有意的操作"},
-                                             {"record lost", "消息丢失"},
-                                             {"duplicate", "重复"},
-                                             {"out of order", "乱序"}}};
+    constexpr std::array<Translatable, 12> all{
+        {msg("fault"), msg("leader elected"), msg("log truncated"), msg("retry"),
+         msg("message lost"), msg("alarm"), msg("your action"), msg("violation"),
+         msg("planned action"), msg("record lost"), msg("duplicate"), msg("out of order")}};
     return all[static_cast<std::size_t>(kind)].in(language);
 }
 
@@ -60,28 +52,25 @@ TimelineMark fault_mark(core::Instant time, std::string_view action, std::string
     struct Face {
         std::string_view action;
         Icon icon;
-        Bilingual label;
+        Translatable label;
     };
-    static constexpr Face faces[] = {
-        {"crash", Icon::crash, {"{} crashed", "{} 宕机"}},
-        {"power-loss", Icon::power, {"{} lost power", "{} 断电"}},
-        {"isolate", Icon::isolate, {"{} isolated", "{} 被隔离"}},
-        {"pause", Icon::pause, {"{} paused", "{} 暂停"}},
-        {"shutdown", Icon::restart, {"{} stopped", "{} 停止"}},
-        {"cut", Icon::isolate, {"Link cut", "链路中断"}},
-        {"one-way", Icon::isolate, {"Link cut", "链路中断"}},
-        {"partition", Icon::isolate, {"Network partition", "网络分区"}},
-        {"slow", Icon::pause, {"Link slowed", "链路变慢"}},
-        {"answer", Icon::drop_request, {"Request rejected", "请求被拒绝"}},
-        {"wipe", Icon::close, {"Disk wiped", "磁盘被清空"}},
-        {"delay", Icon::pause, {"Message delayed", "报文被延迟"}},
-        {"hold", Icon::pause, {"Message held", "报文被扣住"}},
-        {"lose", Icon::drop_response, {"Message dropped", "报文被丢弃"}}};
+    static constexpr Face faces[] = {{"crash", Icon::crash, msg("{} crashed")},
+                                     {"power-loss", Icon::power, msg("{} lost power")},
+                                     {"isolate", Icon::isolate, msg("{} isolated")},
+                                     {"pause", Icon::pause, msg("{} paused")},
+                                     {"shutdown", Icon::restart, msg("{} stopped")},
+                                     {"cut", Icon::isolate, msg("Link cut")},
+                                     {"one-way", Icon::isolate, msg("Link cut")},
+                                     {"partition", Icon::isolate, msg("Network partition")},
+                                     {"slow", Icon::pause, msg("Link slowed")},
+                                     {"answer", Icon::drop_request, msg("Request rejected")},
+                                     {"wipe", Icon::close, msg("Disk wiped")},
+                                     {"delay", Icon::pause, msg("Message delayed")},
+                                     {"hold", Icon::pause, msg("Message held")},
+                                     {"lose", Icon::drop_response, msg("Message dropped")}};
     const Face* face = std::ranges::find(faces, action, &Face::action);
     if (face == std::end(faces)) return {.time = time};
-    return {.time = time,
-            .icon = face->icon,
-            .label = fmt::format(fmt::runtime(face->label.in(language)), target)};
+    return {.time = time, .icon = face->icon, .label = Speech(language)(face->label, target)};
 }
 
 TimelineMark harm_mark(const Harm& harm) {

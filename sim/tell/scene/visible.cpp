@@ -16,7 +16,7 @@ enum class Weight : std::uint8_t { routine, visible, notable };
 
 struct Sight {
     Weight weight = Weight::routine;
-    Bilingual words;
+    Translatable words;
 };
 
 /// Requests that carry records, or decide about them; the rest is bookkeeping.
@@ -47,7 +47,7 @@ bool is_story(core::ApiKey api) {
     }
 }
 
-Sight of_message(const trace::Message& message, Bilingual request, Bilingual response) {
+Sight of_message(const trace::Message& message, Translatable request, Translatable response) {
     if (message.quiet || !is_story(message.api)) return {};
     return {Weight::visible, message.kind == trace::Kind::request ? request : response};
 }
@@ -57,312 +57,300 @@ struct Judge {
     const trace::Event& event;
 
     Sight operator()(const trace::NodeStarted& fact) const {
-        if (fact.incarnation > 1) return {Weight::notable, {"process restarted", "进程重新启动"}};
-        return {Weight::visible, {"process started", "进程启动"}};
+        if (fact.incarnation > 1) return {Weight::notable, msg("process restarted")};
+        return {Weight::visible, msg("process started")};
     }
     Sight operator()(const trace::TxnBegun&) const {
-        return {Weight::visible, {"transaction begun", "事务开始"}};
+        return {Weight::visible, msg("transaction begun")};
     }
     Sight operator()(const trace::TxnEnded& fact) const {
-        if (fact.commit) return {Weight::visible, {"transaction committed", "事务已提交"}};
-        return {Weight::notable, {"transaction aborted", "事务已中止"}};
+        if (fact.commit) return {Weight::visible, msg("transaction committed")};
+        return {Weight::notable, msg("transaction aborted")};
     }
     Sight operator()(const trace::TxnFailed&) const {
-        return {Weight::notable, {"transaction failed", "事务失败"}};
+        return {Weight::notable, msg("transaction failed")};
     }
     Sight operator()(const trace::TxnChanged& fact) const {
-        if (fact.cause == trace::TxnCause::fenced)
-            return {Weight::notable, {"producer fenced", "生产者被屏蔽"}};
+        if (fact.cause == trace::TxnCause::fenced) return {Weight::notable, msg("producer fenced")};
         if (fact.cause == trace::TxnCause::timeout)
-            return {Weight::notable, {"transaction timed out", "事务超时"}};
-        return {Weight::visible, {"transaction state stored", "事务状态已保存"}};
+            return {Weight::notable, msg("transaction timed out")};
+        return {Weight::visible, msg("transaction state stored")};
     }
     Sight operator()(const trace::MarkerAppended& fact) const {
         if (fact.role != trace::Role::leader) return {};
-        return {Weight::visible, {"marker appended", "标记已写入"}};
+        return {Weight::visible, msg("marker appended")};
     }
     Sight operator()(const trace::MarkerRejected&) const {
-        return {Weight::notable, {"marker rejected", "标记被拒绝"}};
+        return {Weight::notable, msg("marker rejected")};
     }
     Sight operator()(const trace::LsoChanged&) const {
-        return {Weight::visible, {"last stable offset changed", "LSO 变化"}};
+        return {Weight::visible, msg("last stable offset changed")};
     }
     Sight operator()(const trace::NodeStopped&) const {
-        return {Weight::notable, {"process stopped", "进程停止"}};
+        return {Weight::notable, msg("process stopped")};
     }
     Sight operator()(const trace::NodeCrashed& fact) const {
-        if (fact.power) return {Weight::notable, {"power lost", "断电"}};
-        return {Weight::notable, {"process crashed", "进程宕机"}};
+        if (fact.power) return {Weight::notable, msg("power lost")};
+        return {Weight::notable, msg("process crashed")};
     }
     Sight operator()(const trace::NodePaused&) const {
-        return {Weight::notable, {"process paused", "进程暂停"}};
+        return {Weight::notable, msg("process paused")};
     }
     Sight operator()(const trace::NodeResumed&) const {
-        return {Weight::notable, {"process resumed", "进程恢复运行"}};
+        return {Weight::notable, msg("process resumed")};
     }
     Sight operator()(const trace::ConnectionClosed& fact) const {
         if (fact.reason == trace::CloseCause::orderly) return {};
         if (fact.reason == trace::CloseCause::timed_out)
-            return {Weight::visible, {"no connection", "连接不上"}};
-        return {Weight::visible, {"connection broken", "连接断开"}};
+            return {Weight::visible, msg("no connection")};
+        return {Weight::visible, msg("connection broken")};
     }
 
     Sight operator()(const trace::MessageSent& fact) const {
-        return of_message(fact, {"request sent", "发出请求"}, {"response sent", "发出响应"});
+        return of_message(fact, msg("request sent"), msg("response sent"));
     }
     Sight operator()(const trace::MessageDelivered& fact) const {
-        return of_message(fact, {"request arrived", "请求到达"}, {"response arrived", "响应到达"});
+        return of_message(fact, msg("request arrived"), msg("response arrived"));
     }
     Sight operator()(const trace::MessageLost& fact) const {
-        if (!is_story(fact.api)) return {Weight::visible, {"message lost", "报文丢失"}};
-        if (fact.quiet) return {Weight::visible, {"message lost", "报文丢失"}};
-        if (fact.kind == trace::Kind::request)
-            return {Weight::notable, {"request lost", "请求丢失"}};
-        return {Weight::notable, {"response lost", "响应丢失"}};
+        if (!is_story(fact.api)) return {Weight::visible, msg("message lost")};
+        if (fact.quiet) return {Weight::visible, msg("message lost")};
+        if (fact.kind == trace::Kind::request) return {Weight::notable, msg("request lost")};
+        return {Weight::notable, msg("response lost")};
     }
     Sight operator()(const trace::MessageHeld&) const {
-        return {Weight::notable, {"message held", "报文被扣留"}};
+        return {Weight::notable, msg("message held")};
     }
-    Sight operator()(const trace::FaultFired&) const {
-        return {Weight::notable, {"fault", "故障"}};
-    }
+    Sight operator()(const trace::FaultFired&) const { return {Weight::notable, msg("fault")}; }
     Sight operator()(const trace::FaultEnded&) const {
-        return {Weight::notable, {"fault ends", "故障结束"}};
+        return {Weight::notable, msg("fault ends")};
     }
     Sight operator()(const trace::DiskLost&) const {
-        return {Weight::notable, {"disk data lost", "磁盘数据丢失"}};
+        return {Weight::notable, msg("disk data lost")};
     }
     Sight operator()(const trace::LogDirFailed&) const {
-        return {Weight::notable, {"log directory failed", "日志目录出错"}};
+        return {Weight::notable, msg("log directory failed")};
     }
     Sight operator()(const trace::ReplicaOffline&) const {
-        return {Weight::notable, {"replica offline", "副本离线"}};
+        return {Weight::notable, msg("replica offline")};
     }
     Sight operator()(const trace::DiskFailed&) const {
-        return {Weight::notable, {"disk error", "磁盘拒绝操作"}};
+        return {Weight::notable, msg("disk error")};
     }
     Sight operator()(const trace::DiskDamaged&) const {
-        return {Weight::notable, {"disk data corrupted", "磁盘保存的内容有误"}};
+        return {Weight::notable, msg("disk data corrupted")};
     }
 
     Sight operator()(const trace::BrokerFenced&) const {
-        return {Weight::notable, {"broker fenced", "broker 被屏蔽（fenced）"}};
+        return {Weight::notable, msg("broker fenced")};
     }
     Sight operator()(const trace::BrokerUnfenced&) const {
-        return {Weight::visible, {"broker unfenced", "broker 解除屏蔽"}};
+        return {Weight::visible, msg("broker unfenced")};
     }
     Sight operator()(const trace::LeaderElected& fact) const {
         if (fact.leader == core::no_broker)
-            return {Weight::notable, {"partition has no leader", "分区没有 leader"}};
-        if (fact.unclean) return {Weight::notable, {"unclean election", "不干净的 leader 选举"}};
-        if (fact.first) return {Weight::visible, {"first leader", "首任 leader"}};
-        return {Weight::notable, {"leader elected", "选出 leader"}};
+            return {Weight::notable, msg("partition has no leader")};
+        if (fact.unclean) return {Weight::notable, msg("unclean election")};
+        if (fact.first) return {Weight::visible, msg("first leader")};
+        return {Weight::notable, msg("leader elected")};
     }
     Sight operator()(const trace::QuorumElected&) const {
-        return {Weight::notable, {"controller elected", "选出控制器"}};
+        return {Weight::notable, msg("controller elected")};
     }
     Sight operator()(const trace::VoterChanged&) const {
-        return {Weight::visible, {"voter changes state", "投票者状态改变"}};
+        return {Weight::visible, msg("voter changes state")};
     }
     Sight operator()(const trace::ReassignmentStarted&) const {
-        return {Weight::notable, {"reassignment starts", "分区迁移开始"}};
+        return {Weight::notable, msg("reassignment starts")};
     }
     Sight operator()(const trace::ReassignmentEnded&) const {
-        return {Weight::notable, {"reassignment ends", "分区迁移结束"}};
+        return {Weight::notable, msg("reassignment ends")};
     }
     Sight operator()(const trace::ReadReplicaChanged&) const {
-        return {Weight::notable, {"consumer changes replica", "消费者改读其他副本"}};
+        return {Weight::notable, msg("consumer changes replica")};
     }
     Sight operator()(const trace::ShareLoaded&) const {
-        return {Weight::routine, {"share state loaded", "加载共享状态"}};
+        return {Weight::routine, msg("share state loaded")};
     }
     Sight operator()(const trace::ShareUnloaded&) const {
-        return {Weight::routine, {"locks dropped", "锁被丢弃"}};
+        return {Weight::routine, msg("locks dropped")};
     }
     Sight operator()(const trace::ShareAdvanced&) const {
-        return {Weight::routine, {"start offset advanced", "起始 offset 前移"}};
+        return {Weight::routine, msg("start offset advanced")};
     }
     Sight operator()(const trace::ShareAcquired&) const {
-        return {Weight::visible, {"records locked", "消息被锁定"}};
+        return {Weight::visible, msg("records locked")};
     }
     Sight operator()(const trace::ShareRenewed&) const {
-        return {Weight::visible, {"lock renewed", "锁已续期"}};
+        return {Weight::visible, msg("lock renewed")};
     }
     Sight operator()(const trace::ShareAccepted&) const {
-        return {Weight::visible, {"records accepted", "消息被确认"}};
+        return {Weight::visible, msg("records accepted")};
     }
     Sight operator()(const trace::ShareReleased&) const {
-        return {Weight::notable, {"records released", "消息被释放"}};
+        return {Weight::notable, msg("records released")};
     }
     Sight operator()(const trace::ShareArchived&) const {
-        return {Weight::notable, {"records archived", "消息被归档"}};
+        return {Weight::notable, msg("records archived")};
     }
     Sight operator()(const trace::ShareAckFailed&) const {
-        return {Weight::notable, {"acknowledgment failed", "确认失败"}};
+        return {Weight::notable, msg("acknowledgment failed")};
     }
     Sight operator()(const trace::ShareReset&) const {
-        return {Weight::notable, {"start offset reset", "起始 offset 被重置"}};
+        return {Weight::notable, msg("start offset reset")};
     }
-    Sight operator()(const trace::IsrShrunk&) const {
-        return {Weight::notable, {"ISR shrunk", "ISR 缩小"}};
-    }
+    Sight operator()(const trace::IsrShrunk&) const { return {Weight::notable, msg("ISR shrunk")}; }
     Sight operator()(const trace::IsrExpanded&) const {
-        return {Weight::notable, {"ISR expanded", "ISR 扩大"}};
+        return {Weight::notable, msg("ISR expanded")};
     }
     Sight operator()(const trace::LeaderStarted&) const {
-        return {Weight::visible, {"replica leads", "副本成为 leader"}};
+        return {Weight::visible, msg("replica leads")};
     }
     Sight operator()(const trace::FollowerStarted&) const {
-        return {Weight::visible, {"replica follows", "副本成为 follower"}};
+        return {Weight::visible, msg("replica follows")};
     }
     Sight operator()(const trace::BatchAppended& fact) const {
-        if (fact.role == trace::Role::leader)
-            return {Weight::visible, {"leader writes", "leader 写入"}};
-        return {Weight::visible, {"follower writes", "follower 写入"}};
+        if (fact.role == trace::Role::leader) return {Weight::visible, msg("leader writes")};
+        return {Weight::visible, msg("follower writes")};
     }
     Sight operator()(const trace::BatchDeduplicated&) const {
-        return {Weight::notable, {"duplicate detected", "识别出重复"}};
+        return {Weight::notable, msg("duplicate detected")};
     }
     Sight operator()(const trace::BatchRejected&) const {
-        return {Weight::notable, {"batch rejected", "批次被拒绝"}};
+        return {Weight::notable, msg("batch rejected")};
     }
     Sight operator()(const trace::RequestRejected&) const {
-        return {Weight::notable, {"invalid request", "请求无法解析"}};
+        return {Weight::notable, msg("invalid request")};
     }
     Sight operator()(const trace::ClientThrottled&) const {
-        return {Weight::notable, {"throttled", "超出配额"}};
+        return {Weight::notable, msg("throttled")};
     }
     Sight operator()(const trace::HwAdvanced& fact) const {
-        if (fact.role == trace::Role::leader)
-            return {Weight::visible, {"high watermark rises", "高水位上升"}};
+        if (fact.role == trace::Role::leader) return {Weight::visible, msg("high watermark rises")};
         return {};
     }
     Sight operator()(const trace::HwLowered&) const {
-        return {Weight::visible, {"high watermark lowered", "高水位回退"}};
+        return {Weight::visible, msg("high watermark lowered")};
     }
     Sight operator()(const trace::TopicDeleted&) const {
-        return {Weight::notable, {"topic deleted", "主题被删除"}};
+        return {Weight::notable, msg("topic deleted")};
     }
     Sight operator()(const trace::LogDeleted&) const {
-        return {Weight::visible, {"log deleted", "日志被删除"}};
+        return {Weight::visible, msg("log deleted")};
     }
     Sight operator()(const trace::ProducersExpired&) const {
-        return {Weight::notable, {"producer IDs expire", "忘记了生产者"}};
+        return {Weight::notable, msg("producer IDs expire")};
     }
     Sight operator()(const trace::LogTruncated&) const {
-        return {Weight::notable, {"log truncated", "日志截断"}};
+        return {Weight::notable, msg("log truncated")};
     }
     Sight operator()(const trace::LogStartAdvanced&) const {
-        return {Weight::notable, {"old records removed", "旧消息被清除"}};
+        return {Weight::notable, msg("old records removed")};
     }
     Sight operator()(const trace::RecordsCompacted&) const {
-        return {Weight::visible, {"record compacted away", "消息被压实清除"}};
+        return {Weight::visible, msg("record compacted away")};
     }
     Sight operator()(const trace::BatchRecompressed&) const {
-        return {Weight::visible, {"batch recompressed", "批次被重新压缩"}};
+        return {Weight::visible, msg("batch recompressed")};
     }
     Sight operator()(const trace::LogRecovered& fact) const {
-        if (fact.cut_bytes > 0) return {Weight::notable, {"log tail cut", "截去不完整的日志尾"}};
-        return {Weight::visible, {"log opened", "日志打开"}};
+        if (fact.cut_bytes > 0) return {Weight::notable, msg("log tail cut")};
+        return {Weight::visible, msg("log opened")};
     }
 
     Sight operator()(const trace::RecordSent&) const {
-        return {Weight::visible, {"send() called", "调用 send()"}};
+        return {Weight::visible, msg("send() called")};
     }
     Sight operator()(const trace::RecordRefused&) const {
-        return {Weight::notable, {"send() rejected", "send() 立即失败"}};
+        return {Weight::notable, msg("send() rejected")};
     }
     Sight operator()(const trace::BatchRetried&) const {
-        return {Weight::notable, {"will retry", "将重新发送"}};
+        return {Weight::notable, msg("will retry")};
     }
     Sight operator()(const trace::BatchSplit&) const {
-        return {Weight::notable, {"batch split", "批次拆分"}};
+        return {Weight::notable, msg("batch split")};
     }
     Sight operator()(const trace::BatchAcknowledged&) const {
-        return {Weight::visible, {"send() succeeded", "发送成功"}};
+        return {Weight::visible, msg("send() succeeded")};
     }
     Sight operator()(const trace::BatchFailed&) const {
-        return {Weight::notable, {"batch failed", "放弃批次"}};
+        return {Weight::notable, msg("batch failed")};
     }
     Sight operator()(const trace::ProducerIdentified&) const {
-        return {Weight::visible, {"producer ID", "获得 producer id"}};
+        return {Weight::visible, msg("producer ID")};
     }
     Sight operator()(const trace::LeaderLearned&) const {
-        return {Weight::visible, {"new leader learned", "得知新 leader"}};
+        return {Weight::visible, msg("new leader learned")};
     }
-    Sight operator()(const trace::AlarmRaised&) const {
-        return {Weight::notable, {"alarm", "报警"}};
-    }
+    Sight operator()(const trace::AlarmRaised&) const { return {Weight::notable, msg("alarm")}; }
     Sight operator()(const trace::ApplicationStopped&) const {
-        return {Weight::notable, {"application stopped itself", "应用自行停止"}};
+        return {Weight::notable, msg("application stopped itself")};
     }
     Sight operator()(const trace::RecordPolled&) const {
-        return {Weight::visible, {"records polled", "poll 取得消息"}};
+        return {Weight::visible, msg("records polled")};
     }
     Sight operator()(const trace::PositionReset&) const {
-        return {Weight::visible, {"position set", "设定消费位置"}};
+        return {Weight::visible, msg("position set")};
     }
     Sight operator()(const trace::RecordTaken&) const {
-        return {Weight::visible, {"processing starts", "开始处理"}};
+        return {Weight::visible, msg("processing starts")};
     }
     Sight operator()(const trace::RecordProcessed& fact) const {
-        if (fact.failed) return {Weight::notable, {"processing failed", "处理失败"}};
-        return {Weight::visible, {"processed", "处理完成"}};
+        if (fact.failed) return {Weight::notable, msg("processing failed")};
+        return {Weight::visible, msg("processed")};
     }
     Sight operator()(const trace::RecordEffect&) const {
-        return {Weight::visible, {"side effect", "产生业务效果"}};
+        return {Weight::visible, msg("side effect")};
     }
 
     // Groups.
     Sight operator()(const trace::MemberJoined&) const {
-        return {Weight::visible, {"member joins", "成员加入"}};
+        return {Weight::visible, msg("member joins")};
     }
     Sight operator()(const trace::MemberLeft&) const {
-        return {Weight::notable, {"member left", "成员离开"}};
+        return {Weight::notable, msg("member left")};
     }
     Sight operator()(const trace::GroupRebalancing&) const {
-        return {Weight::notable, {"group rebalances", "组开始重平衡"}};
+        return {Weight::notable, msg("group rebalances")};
     }
     Sight operator()(const trace::GroupRebalanced&) const {
-        return {Weight::visible, {"new assignment", "新的分区分配"}};
+        return {Weight::visible, msg("new assignment")};
     }
     Sight operator()(const trace::PartitionAcquired&) const {
-        return {Weight::visible, {"partition gained", "接手分区"}};
+        return {Weight::visible, msg("partition gained")};
     }
     Sight operator()(const trace::PartitionRevoked&) const {
-        return {Weight::visible, {"partition revoked", "交出分区"}};
+        return {Weight::visible, msg("partition revoked")};
     }
     Sight operator()(const trace::OffsetsCommitted&) const {
-        return {Weight::visible, {"offset committed", "偏移量已提交"}};
+        return {Weight::visible, msg("offset committed")};
     }
     Sight operator()(const trace::CommitRejected&) const {
-        return {Weight::notable, {"commit rejected", "提交被拒绝"}};
+        return {Weight::notable, msg("commit rejected")};
     }
 
     // Databases and services of applications.
     Sight operator()(const trace::RecordParked&) const {
-        return {Weight::notable, {"record parked", "消息被搁置"}};
+        return {Weight::notable, msg("record parked")};
     }
     Sight operator()(const trace::RecordRecognised&) const {
-        return {Weight::notable, {"duplicate skipped", "已处理过，跳过"}};
+        return {Weight::notable, msg("duplicate skipped")};
     }
     Sight operator()(const trace::RowWritten&) const {
-        return {Weight::visible, {"row written", "写入一行"}};
+        return {Weight::visible, msg("row written")};
     }
-    Sight operator()(const trace::RowUndone&) const {
-        return {Weight::notable, {"row undone", "撤销一行"}};
-    }
+    Sight operator()(const trace::RowUndone&) const { return {Weight::notable, msg("row undone")}; }
     Sight operator()(const trace::PollOverdue&) const {
-        return {Weight::notable, {"poll overdue", "poll 超时"}};
+        return {Weight::notable, msg("poll overdue")};
     }
     Sight operator()(const trace::CallMade&) const {
-        return {Weight::visible, {"service called", "调用服务"}};
+        return {Weight::visible, msg("service called")};
     }
     Sight operator()(const trace::CallRefused&) const {
-        return {Weight::notable, {"call refused", "调用被拒绝"}};
+        return {Weight::notable, msg("call refused")};
     }
     Sight operator()(const trace::ServiceEffect&) const {
-        return {Weight::visible, {"side effect", "产生业务效果"}};
+        return {Weight::visible, msg("side effect")};
     }
 
     template <class Fact>
@@ -382,11 +370,11 @@ bool is_visible(const trace::Event& event) { return sight_of(event).weight != We
 
 bool is_notable(const trace::Event& event) { return sight_of(event).weight == Weight::notable; }
 
-Bilingual word_of(const trace::Event& event) { return sight_of(event).words; }
+Translatable word_of(const trace::Event& event) { return sight_of(event).words; }
 
-Bilingual notable_word(const trace::Event& event) {
+Translatable notable_word(const trace::Event& event) {
     const Sight sight = sight_of(event);
-    return sight.weight == Weight::notable ? sight.words : Bilingual{};
+    return sight.weight == Weight::notable ? sight.words : Translatable{};
 }
 
 }  // namespace brokerscope::sim::scene

@@ -2,7 +2,7 @@
 // Which entries of a trace a person steps to, and which are worth a mark and slow motion.
 
 #include "core/trace/events.h"
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/catalog.h"
 
 namespace brokerscope::sim::scene {
 
@@ -15,8 +15,8 @@ bool is_visible(const core::trace::Event& event);
 bool is_notable(const core::trace::Event& event);
 
 /// What an entry is, in a few words: `leader elected`. Empty if it is neither visible nor notable.
-Bilingual word_of(const core::trace::Event& event);
+Translatable word_of(const core::trace::Event& event);
 /// The same for what is notable; empty else.
-Bilingual notable_word(const core::trace::Event& event);
+Translatable notable_word(const core::trace::Event& event);
 
 }  // namespace brokerscope::sim::scene

@@ -65,10 +65,8 @@ void add_positions(Pad& pad, const Board& board) {
         Rect& rect = card->second;
         const std::string partition = pad.source.text(read.partition);
         pad.begin(EntityKind::mark, fmt::format("mark:position:{}@{}", partition, card->first),
-                  {rect.x, rect.y, 24, 6},
-                  pad.say("position of {} in {}", "{} 在 {} 的消费位置", card->first, partition),
-                  pad.say("reads offset {} next", "下一个读取偏移量 {}",
-                          read.position.value_or(core::Offset{0}).value));
+                  {rect.x, rect.y, 24, 6}, pad.say("position of {} in {}", card->first, partition),
+                  pad.say("reads offset {} next", read.position.value_or(core::Offset{0}).value));
         pad.sketch.end();
         rect = {rect.x + 24, rect.y, rect.width - 24, rect.height};
     }
@@ -82,7 +80,7 @@ void draw_exposures(Pad& pad, Tool tool) {
         if (node == pad.list.entities.end()) continue;
         const Rect card = node->bounds;
         const std::string text = one.text(pad.source);
-        node->description += pad.say(", {}", "，{}", text);
+        node->description += pad.say(", {}", text);
         const auto moving = pad.frame(card, sprite_id("exposure", one.node));
         pad.sketch.box(card, std::min(12.0, std::min(card.width, card.height) / 4), {},
                        {pad.theme.harm, 3});

@@ -50,25 +50,24 @@ private:
         const core::BrokerId id = column_.state->broker;
         for (const Row& row : board_.rows) {
             if (row.state != nullptr && row.state->adding.contains(id))
-                add({pad_.say("adding {}", "正在加入 {}", source_.text(row.partition))});
+                add({pad_.say("adding {}", source_.text(row.partition))});
             if (row.state != nullptr && row.state->removing.contains(id))
-                add({pad_.say("to give up {}", "将移出 {}", source_.text(row.partition))});
+                add({pad_.say("to give up {}", source_.text(row.partition))});
         }
         for (const Cast::Reader& reader : source_.cast.readers)
             if (pad_.shows(Layer::coordinators) && !reader.title.empty() && id != core::no_broker &&
                 group_coordinator(source_.view, reader.name) == id)
-                add({pad_.say("coordinator of {}", "{} 的协调者", reader.name),
-                     pad_.say("coordinator", "协调者")});
+                add({pad_.say("coordinator of {}", reader.name), pad_.say("coordinator")});
         for (const scenario::Broker& broker : source_.scenario.cluster.brokers)
             if (broker.id == column_.node && !broker.rack.empty() && !source_.is_live)
-                add({pad_.say("rack {}", "机架 {}", broker.rack)});
+                add({pad_.say("rack {}", broker.rack)});
     }
 
     void add_requests() {
         const trace::Name name = column_.state->name;
         for (const ThrottledClient& one : source_.view.throttled())
             if (one.broker == name && one.until > source_.time)
-                add({pad_.say("{} is throttled", "{} 被限流", source_.text(one.client))}, true);
+                add({pad_.say("{} is throttled", source_.text(one.client))}, true);
         // Between the rise of the high watermark and the response, a request waits for nothing.
         const bool lags = std::ranges::any_of(board_.rows, [&](const Row& row) {
             return row.main != nullptr && row.main->node == name &&
@@ -81,11 +80,11 @@ private:
             const std::string who = source_.text(one.client);
             if (source_.cast.left_out.contains(who)) continue;
             if (one.api == core::ApiKey::produce && lags && pad_.shows(Layer::requests))
-                waiting.insert(pad_.say("{} waits for replicas", "{} 等待副本", who));
+                waiting.insert(pad_.say("{} waits for replicas", who));
             if (one.api == core::ApiKey::offset_commit && pad_.shows(Layer::requests))
-                waiting.insert(pad_.say("{} waits for its commit", "{} 等待提交", who));
+                waiting.insert(pad_.say("{} waits for its commit", who));
             if (one.api == core::ApiKey::fetch && pad_.shows(Layer::polling))
-                waiting.insert(pad_.say("Fetch from {} waits", "{} 的 Fetch 在等待", who));
+                waiting.insert(pad_.say("Fetch from {} waits", who));
         }
         for (const std::string& text : waiting) add({text});
     }
@@ -124,9 +123,8 @@ void draw_without_replicas(Pad& pad, const Board& board, const Column& column) {
     if (rect.width < 130) return;
     const TextStyle style = pad.quiet(14, Align::centre);
     const auto lines = scene::wrap(
-        pad.source.is_live ? pad.say("No replicas here. Kafka does not move existing partitions.",
-                                     "这里没有副本。Kafka 不会自动迁移已有的分区。")
-                           : pad.say("No replicas here", "这里没有副本"),
+        pad.source.is_live ? pad.say("No replicas here. Kafka does not move existing partitions.")
+                           : pad.say("No replicas here"),
         style, rect.width - 2 * Board::padding, 5);
     double y = rect.centre().y - 10 * static_cast<double>(lines.size());
     for (const std::string& line : lines) {

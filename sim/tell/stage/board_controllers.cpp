@@ -20,9 +20,9 @@ void draw_chip(Pad& pad, Rect rect, const std::string& name) {
     std::string epoch;
     if (state.empty() && is_voter) {
         state = scene::voter_words(*node, source.view).in(source.language);
-        epoch = pad.say(", epoch {}", "，epoch {}", node->quorum_epoch.value);
+        epoch = pad.say(", epoch {}", node->quorum_epoch.value);
     }
-    if (!state.empty()) state = pad.say(": {}", "：{}", state);
+    if (!state.empty()) state = pad.say(": {}", state);
     const auto moving = pad.frame(rect, sprite_id("node", name));
     pad.node_card(rect, name);
     if (is_active) {
@@ -50,10 +50,8 @@ void draw_states(Pad& pad, Rect line, const std::string& id) {
     double width = 0;
     for (const auto& entry : changes | std::views::reverse) {
         std::string word(name_of(entry.value.state));
-        if (entry.value.cause == trace::TxnCause::fenced)
-            word += pad.say(" (fenced)", "（被屏蔽）");
-        if (entry.value.cause == trace::TxnCause::timeout)
-            word += pad.say(" (timeout)", "（超时）");
+        if (entry.value.cause == trace::TxnCause::fenced) word += pad.say(" (fenced)");
+        if (entry.value.cause == trace::TxnCause::timeout) word += pad.say(" (timeout)");
         if (!states.empty() && states.back() == word) continue;
         width += pad.pill_width(word) + 6;
         if (width > line.width) break;
@@ -103,15 +101,14 @@ void draw_transaction_coordinators(Pad& pad, Rect area) {
     if (ids.empty()) return;
     const auto broker_of = [&](const std::string& id) {
         const core::BrokerId broker = transaction_coordinator(source.view, id);
-        return broker == core::no_broker ? ""
-                                         : pad.say(" on broker-{}", "（broker-{}）", broker.value);
+        return broker == core::no_broker ? "" : pad.say(" on broker-{}", broker.value);
     };
-    const std::string title = pad.say("Transaction coordinator", "事务协调者") +
-                              (ids.size() == 1 ? broker_of(ids.front()) : "");
+    const std::string title =
+        pad.say("Transaction coordinator") + (ids.size() == 1 ? broker_of(ids.front()) : "");
     const auto* last = source.history.transactions.latest(source.name(ids.front()), source.now());
-    pad.begin(EntityKind::mark, "mark:transactions", area, title,
-              last != nullptr ? std::string(name_of(last->value.state))
-                              : pad.say("no transaction yet", "还没有事务"));
+    pad.begin(
+        EntityKind::mark, "mark:transactions", area, title,
+        last != nullptr ? std::string(name_of(last->value.state)) : pad.say("no transaction yet"));
     pad.sketch.box(area, 12, {pad.theme.panel}, {pad.theme.hairline, 1.5});
     Rect line{area.x + Board::padding, area.y, area.width - 2 * Board::padding, 26};
     pad.write(line, {title}, pad.bold(14));

@@ -126,8 +126,7 @@ private:
         if (board_.has_captions(top)) {
             const Rect line = board_.caption_line(top);
             if (owner.empty())
-                pad_.write(line, {pad_.say("No consumer", "没有消费者"), pad_.say("None", "无")},
-                           pad_.quiet());
+                pad_.write(line, {pad_.say("No consumer"), pad_.say("None")}, pad_.quiet());
             else
                 pad_.node_title(line, owner, Icon::consumer, true);
             return 0;
@@ -145,9 +144,9 @@ private:
         using Stage = GroupRebalance::Handover::Stage;
         const GroupRebalance::Handover* one = rebalance_ ? rebalance_->of(partition) : nullptr;
         if (one == nullptr || one->stage == Stage::done) return false;
-        const std::string state = one->stage == Stage::held ? pad_.say("moving", "即将迁移")
-                                                            : pad_.say("paused {}", "已暂停 {}",
-                                                                       duration_text(one->pause));
+        const std::string state = one->stage == Stage::held
+                                      ? pad_.say("moving")
+                                      : pad_.say("paused {}", duration_text(one->pause));
         const auto towards = [&](const std::string& name) {
             return name.empty() ? state : fmt::format("{} → {}", state, name);
         };
@@ -184,7 +183,7 @@ private:
                     pad_.tie(rect, board_.card_at(cell, earlier), card.serial);
         }
         if (!board_.has_offsets(cell) || draw_handover(partition, cell)) return;
-        if (source_.is_live) shelf.title = cards.empty() ? "" : pad_.say("processed", "已处理");
+        if (source_.is_live) shelf.title = cards.empty() ? "" : pad_.say("processed");
         const Rect line{cell.x, board_.offset_line(cell).y, cell.width, 17};
         // A few records are always in flight, and a number that keeps changing draws the eye.
         constexpr std::int64_t usual_lag = 5;
@@ -195,13 +194,13 @@ private:
             pad_.write(line, {shelf.title}, pad_.quiet());
             return;
         }
-        const std::string text = pad_.say("lag {}", "积压 {}", lag);
-        pad_.write(line,
-                   {committed && !reader_.is_share
-                        ? pad_.say("committed {}, {}", "已提交 {}，{}", committed->value, text)
-                        : text,
-                    text},
-                   pad_.quiet());
+        const std::string text = pad_.say("lag {}", lag);
+        pad_.write(
+            line,
+            {committed && !reader_.is_share ? pad_.say("committed {}, {}", committed->value, text)
+                                            : text,
+             text},
+            pad_.quiet());
     }
 
     /// At the right edge: a number if the row has room for one, and otherwise a bar.
@@ -209,7 +208,7 @@ private:
         const std::int64_t lag = state_ != nullptr ? source_.lag(reader_, partition) : 0;
         if (lag == 0) return;
         if (cell.height >= 15 && cell.width >= 68) {
-            pad_.write(cell, {pad_.say("lag {}", "积压 {}", lag)},
+            pad_.write(cell, {pad_.say("lag {}", lag)},
                        {.size = 14, .align = Align::right, .colour = ink});
             return;
         }
@@ -231,8 +230,8 @@ private:
             if (condition.empty() && rebalance_) condition = rebalance_->role_of(member, source_);
             if (condition.empty() && state_ != nullptr &&
                 std::ranges::count(state_->members, source_.name(member), &MemberView::client) == 0)
-                condition = pad_.say("not joined", "未加入");
-            if (condition.empty()) condition = pad_.say("idle", "空闲");
+                condition = pad_.say("not joined");
+            if (condition.empty()) condition = pad_.say("idle");
             const TextStyle style = pad_.quiet(14, Align::centre);
             pad_.write_name(
                 rect,

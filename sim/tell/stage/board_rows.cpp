@@ -14,10 +14,10 @@ constexpr double sign_radius = 8;
 /// `suffix` tells it from the row's other entities.
 void begin_row(Pad& pad, const Board& board, const Row& row, Rect bounds, std::string_view suffix) {
     const Source& source = pad.source;
-    std::string text = row.state != nullptr ? source.describe(*row.state)
-                                            : pad.say("Not created yet.", "尚未创建。");
+    std::string text =
+        row.state != nullptr ? source.describe(*row.state) : pad.say("Not created yet.");
     if (row.blockage) text += " " + text_of(*row.blockage, source).sentence();
-    if (!row.harms.empty()) text += pad.say(" Records were harmed.", "有消息受损。");
+    if (!row.harms.empty()) text += pad.say(" Records were harmed.");
     // A recording's partition is also something to select and to act on.
     std::string id = source.is_live || (!suffix.empty() && board.form != Board::Form::stacked)
                          ? source.zoom_entity(row.partition)
@@ -139,7 +139,7 @@ void draw_row_labels(Pad& pad, const Board& board) {
     const double width = labels.width - 11;
     // No lesson has introduced the sandbox's rows.
     if (pad.source.is_live && !board.is_narrow && board.form != Board::Form::topic)
-        pad.sketch.text({labels.x, labels.y + 10, width, 19}, pad.say("Partition", "分区"),
+        pad.sketch.text({labels.x, labels.y + 10, width, 19}, pad.say("Partition"),
                         pad.quiet(14, Align::right));
     const auto every = static_cast<std::size_t>(
         std::ceil(label_height / std::max(board.rows.front().area.height, 0.01)));
@@ -153,8 +153,8 @@ void draw_row_labels(Pad& pad, const Board& board) {
             pad.sketch.line({labels.x + 12, row.area.y}, {labels.right(), row.area.y},
                             {pad.theme.hairline, 1});
         if (board.has_offsets(row.area))
-            pad.write({labels.x, board.offset_line(row.area).y, width, 17},
-                      {pad.say("offset", "偏移量")}, pad.quiet(14, Align::right));
+            pad.write({labels.x, board.offset_line(row.area).y, width, 17}, {pad.say("offset")},
+                      pad.quiet(14, Align::right));
     }
 }
 

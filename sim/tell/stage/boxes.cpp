@@ -292,18 +292,17 @@ void draw_group_frame(Pad& pad, const Cast::Reader& group, Rect frame, double he
     const auto moving = pad.frame(frame, sprite_id("group", group.name));
     pad.sketch.begin(
         EntityKind::group, group.entity, pad.source.is_live ? frame : title, group.title,
-        blockage           ? blocked.sentence()
-        : is_rebalancing   ? pad.say("rebalancing", "再均衡中")
-        : state == nullptr ? pad.say("no members yet", "还没有成员")
-                           : pad.say("generation {}, members: {}", "第 {} 代，{} 个成员",
-                                     state->generation, state->members.size()));
+        blockage         ? blocked.sentence()
+        : is_rebalancing ? pad.say("rebalancing")
+        : state == nullptr
+            ? pad.say("no members yet")
+            : pad.say("generation {}, members: {}", state->generation, state->members.size()));
     const bool is_marked = group.is_chosen && pad.source.cast.readers.size() > 1;
     pad.sketch.box(frame, 12, {pad.theme.frame},
                    {is_marked ? pad.theme.ink : pad.theme.edge, is_marked ? 2 : 1.2});
     const bool is_low = header <= frame_header;
     if (!is_low || !blockage)
-        pad.write_name(title.inset(2),
-                       {is_rebalancing ? pad.say("Rebalancing", "再均衡中") : group.title},
+        pad.write_name(title.inset(2), {is_rebalancing ? pad.say("Rebalancing") : group.title},
                        pad.bold(is_low ? 14 : 16, Align::centre));
     pad.centered_badge({frame.centre().x, is_low ? title.centre().y : frame.y - 1}, frame.width,
                        {blocked.sentence(), blocked.effect});

@@ -77,8 +77,8 @@ private:
     }
 
     std::string lock_text(const SharedRecords& one) const {
-        return pad_.say("Lock: {} s left, delivery {}", "锁剩 {} 秒，第 {} 次",
-                        one.seconds_left(source_.time), one.deliveries);
+        return pad_.say("Lock: {} s left, delivery {}", one.seconds_left(source_.time),
+                        one.deliveries);
     }
 
     void add_cards(Shelf& shelf, trace::Partition partition, const SharedRecords& locked) const {
@@ -115,12 +115,11 @@ private:
                 if (shelf.rows > 0) add_cards(shelf, partition.partition, one);
                 if (one.expires >= first) continue;
                 first = one.expires;
-                shelf.title =
-                    place == shelf.cards.size()
-                        ? lock_text(one)
-                        : pad_.say("Lock on {}: {} s, delivery {}", "{} 锁剩 {} 秒，第 {} 次",
-                                   source_.label(shelf.cards[place].record),
-                                   one.seconds_left(source_.time), one.deliveries);
+                shelf.title = place == shelf.cards.size()
+                                  ? lock_text(one)
+                                  : pad_.say("Lock on {}: {} s, delivery {}",
+                                             source_.label(shelf.cards[place].record),
+                                             one.seconds_left(source_.time), one.deliveries);
             }
         if (shelf.title.empty()) return std::nullopt;
         return shelf;
@@ -143,21 +142,19 @@ private:
         const bool is_member =
             std::ranges::count(group->members, node->name, &MemberView::client) > 0;
         if (!is_member)
-            box.shelves.push_back(
-                {pad_.say("Not in the group", "不在组里"), Need::wanted, Tone::strong});
+            box.shelves.push_back({pad_.say("Not in the group"), Need::wanted, Tone::strong});
         // Locks belong to the share session, which can outlast the membership.
         if (auto locks = locks_of(*group, node->name))
             box.shelves.push_back(*std::move(locks));
         else if (!is_member)
             return;
         else if (reader_.is_share)
-            box.shelves.push_back({.title = pad_.say("No locks", "没有锁"), .rows = lock_rows()});
+            box.shelves.push_back({.title = pad_.say("No locks"), .rows = lock_rows()});
         else if (owned.empty())
-            box.shelves.push_back({pad_.say("No partition", "没有分区")});
+            box.shelves.push_back({pad_.say("No partition")});
         else if (reader_.members.size() > 1 || source_.partitions().size() > 1)
-            box.shelves.push_back(
-                {pad_.say("Owns {}", "拥有 {}", fmt::format("{}", fmt::join(owned, ", "))),
-                 reader_.members.size() > 1 ? Need::wanted : Need::optional});
+            box.shelves.push_back({pad_.say("Owns {}", fmt::format("{}", fmt::join(owned, ", "))),
+                                   reader_.members.size() > 1 ? Need::wanted : Need::optional});
     }
 
     void add_memory(Box& box) const {
@@ -167,8 +164,7 @@ private:
         if (process_->threads > 1 && process_->threads <= threads_max &&
             reader_.members.size() == 1)
             for (std::int32_t i = 1; i <= process_->threads; ++i)
-                threads.push_back(
-                    {.title = pad_.say("Thread {}", "线程 {}", i), .need = need_, .rows = 1});
+                threads.push_back({.title = pad_.say("Thread {}", i), .need = need_, .rows = 1});
         const auto all = source_.history.polled.of(source_.name(box.node), source_.now());
         const std::size_t recent = all.size() - std::min(all.size(), Shelf::cards_max);
         for (const auto& entry :
@@ -182,18 +178,17 @@ private:
                 (is_gone || std::cmp_greater_equal(memory.total++, Shelf::cards_max)))
                 continue;
             (has_thread ? threads[worker] : memory)
-                .cards.push_back(
-                    is_gone    ? card(one.delivery, scene::idle_card(pad_.theme),
-                                      pad_.say("this thread had it earlier", "这个线程先前处理过"))
-                    : is_taken ? card(one.delivery,
-                                      {pad_.member_style(box.node).fill,
-                                       {pad_.theme.ink, 2, scene::Dash::dashed},
-                                       pad_.theme.on_light},
-                                      pad_.say("being processed", "正在处理"))
-                               : card(one.delivery, pad_.waiting_style(),
-                                      pad_.say("polled, not processed", "已拉取，未处理")));
+                .cards.push_back(is_gone    ? card(one.delivery, scene::idle_card(pad_.theme),
+                                                   pad_.say("this thread had it earlier"))
+                                 : is_taken ? card(one.delivery,
+                                                   {pad_.member_style(box.node).fill,
+                                                    {pad_.theme.ink, 2, scene::Dash::dashed},
+                                                    pad_.theme.on_light},
+                                                   pad_.say("being processed"))
+                                            : card(one.delivery, pad_.waiting_style(),
+                                                   pad_.say("polled, not processed")));
         }
-        memory.title = pad_.say("In memory: {}", "内存中：{}", memory.total);
+        memory.title = pad_.say("In memory: {}", memory.total);
         box.shelves.push_back(std::move(memory));
         std::ranges::move(threads, std::back_inserter(box.shelves));
     }
@@ -209,15 +204,14 @@ private:
                                         ? source_.record_in(read.partition, *batch, offset)
                                         : std::nullopt)
                 box.shelves.push_back(
-                    {pad_.say("{} failed ×{}", "{} 失败 {} 次", source_.label(*record), read.tries),
-                     Need::wanted, Tone::strong});
+                    {pad_.say("{} failed ×{}", source_.label(*record), read.tries), Need::wanted,
+                     Tone::strong});
         }
         if (const auto error =
                 source_.history.commit_errors.value_or(node, source_.now(), core::ErrorCode::none);
             error != core::ErrorCode::none)
-            box.shelves.push_back(
-                {pad_.say("Commit failed: {}", "提交失败：{}", core::to_string(error)),
-                 Need::wanted, Tone::strong});
+            box.shelves.push_back({pad_.say("Commit failed: {}", core::to_string(error)),
+                                   Need::wanted, Tone::strong});
     }
 
     /// With several members, it would seem to be about the last one. The logs show it too.
@@ -232,12 +226,11 @@ private:
                 offsets.push_back(offset->value);
                 lag += source_.lag(reader_, partition);
             }
-        box.shelves.push_back(
-            {offsets.empty() ? pad_.say("No offset committed", "尚未提交偏移量")
-             : offsets.size() == 1
-                 ? pad_.say("Committed {}, lag {}", "已提交 {}，积压 {}", offsets.front(), lag)
-                 : pad_.say("Lag {}", "积压 {}", lag),
-             offsets.size() == 1 ? Need::optional : Need::wanted});
+        box.shelves.push_back({offsets.empty() ? pad_.say("No offset committed")
+                               : offsets.size() == 1
+                                   ? pad_.say("Committed {}, lag {}", offsets.front(), lag)
+                                   : pad_.say("Lag {}", lag),
+                               offsets.size() == 1 ? Need::optional : Need::wanted});
     }
 
     Shelf input_table() const {
@@ -256,11 +249,11 @@ private:
                     shelf.cards.push_back(
                         card(entry.value.delivery,
                              is_done ? scene::idle_card(pad_.theme) : pad_.waiting_style(),
-                             is_done ? pad_.say("stored and processed", "已存表，已处理")
-                                     : pad_.say("stored, not processed", "已存表，未处理")));
+                             is_done ? pad_.say("stored and processed")
+                                     : pad_.say("stored, not processed")));
             }
         }
-        shelf.title = pad_.say("Input table, unfinished: {}", "输入表，未完成：{}", open);
+        shelf.title = pad_.say("Input table, unfinished: {}", open);
         return shelf;
     }
 
@@ -272,11 +265,10 @@ private:
                 source_.history.recognized.of({reader_.name, partition}, source_.now());
             found.total += std::ssize(all);
             for (const auto& entry : all.last(std::min(all.size(), Shelf::cards_max)))
-                found.cards.push_back(card(
-                    entry.value, scene::idle_card(pad_.theme),
-                    pad_.say("found in the table, and not repeated", "已在表中，没有重复执行")));
+                found.cards.push_back(card(entry.value, scene::idle_card(pad_.theme),
+                                           pad_.say("found in the table, and not repeated")));
         }
-        found.title = pad_.say("Duplicates caught: {}", "拦下的重复：{}", found.total);
+        found.title = pad_.say("Duplicates caught: {}", found.total);
         if (found.total > 0) box.shelves.push_back(std::move(found));
         return box;
     }
@@ -296,17 +288,16 @@ Box service_box(const Pad& pad, const scenario::Service& service) {
     // Open calls include those in flight and those that are being rejected.
     const auto waiting = std::min<std::int64_t>(counts.open, service.queue);
     Box box{service.id, Icon::broker};
+    box.shelves.push_back({pad.say("Waiting: {} of {}", waiting, service.queue)});
     box.shelves.push_back(
-        {pad.say("Waiting: {} of {}", "等待：{}，上限 {}", waiting, service.queue)});
-    box.shelves.push_back(
-        {pad.say("{}: {}", "{}：{}",
-                 service.effect.empty() ? pad.say("Done", "完成")
+        {pad.say("{}: {}",
+                 service.effect.empty() ? pad.say("Done")
                                         : scene::effect_name(service.effect, pad.source.language),
                  counts.done),
          Shelf::Need::required, Shelf::Tone::strong});
     if (counts.refused > 0)
-        box.shelves.push_back({pad.say("Rejected: {}", "拒绝：{}", counts.refused),
-                               Shelf::Need::wanted, Shelf::Tone::harm});
+        box.shelves.push_back(
+            {pad.say("Rejected: {}", counts.refused), Shelf::Need::wanted, Shelf::Tone::harm});
     return box;
 }
 

@@ -53,7 +53,7 @@ public:
         }
         if (state_ != nullptr && state_->alarms > 0 && pad_.shows(Layer::acks))
             box_.shelves.push_back(
-                {pad_.say("Alarms: {}", "报警：{}", state_->alarms), Need::wanted, Tone::strong});
+                {pad_.say("Alarms: {}", state_->alarms), Need::wanted, Tone::strong});
         return std::move(box_);
     }
 
@@ -70,18 +70,17 @@ private:
     void add_error(core::ErrorCode error) {
         if (error != core::ErrorCode::none)
             box_.shelves.push_back({error == core::ErrorCode::request_timed_out
-                                        ? pad_.say("timed out", "超时")
+                                        ? pad_.say("timed out")
                                         : std::string(core::to_string(error))});
     }
 
     void add_calls() {
         if (state_ == nullptr) return;
-        box_.shelves.push_back(
-            {pad_.say("Open calls: {}", "未返回的调用：{}", state_->errands.size())});
-        box_.shelves.push_back({pad_.say("Succeeded: {}", "成功：{}", state_->acked)});
+        box_.shelves.push_back({pad_.say("Open calls: {}", state_->errands.size())});
+        box_.shelves.push_back({pad_.say("Succeeded: {}", state_->acked)});
         if (state_->failed > 0)
             box_.shelves.push_back(
-                {pad_.say("{} failed", "{} 条失败", state_->failed), Need::wanted, Tone::harm});
+                {pad_.say("{} failed", state_->failed), Need::wanted, Tone::harm});
     }
 
     void add_code() {
@@ -96,8 +95,7 @@ private:
         Shelf shelf{.need = source_.cast.producers.size() <= 2 ? Need::required : Need::wanted,
                     .rows = 1,
                     .is_queue = true};
-        const std::string where =
-            pad_.say("in the buffer of {}", "在 {} 的缓冲区里", producer_.node);
+        const std::string where = pad_.say("in the buffer of {}", producer_.node);
         for (const std::string& life : producer_.lives) {
             const ProducerView* one = source_.producer(life);
             if (one == nullptr) continue;
@@ -108,8 +106,8 @@ private:
         }
         if (const double use = state_ != nullptr ? buffer_use(source_, *state_) : 0; use >= 0.1)
             shelf.fill = use;
-        shelf.title = shelf.fill >= 1 ? pad_.say("Buffer full: {}", "缓冲区已满：{}", shelf.total)
-                                      : pad_.say("Buffer: {}", "缓冲区：{}", shelf.total);
+        shelf.title = shelf.fill >= 1 ? pad_.say("Buffer full: {}", shelf.total)
+                                      : pad_.say("Buffer: {}", shelf.total);
         if (shelf.fill > 0) shelf.tone = Tone::strong;
         box_.shelves.push_back(std::move(shelf));
         if (state_ != nullptr) retry_error_ = source_.history.retry_error(*state_, source_.now());
@@ -146,9 +144,9 @@ private:
 
     void add_acks() {
         if (const auto [retried, error] = records_that({Step::retried}); !retried.empty())
-            add_shelf(pad_.say("Retried: {}", "重试过：{}", retried.size()), retried,
+            add_shelf(pad_.say("Retried: {}", retried.size()), retried,
                       card({}, {pad_.theme.panel, {pad_.theme.out_of_sync, 2}, pad_.theme.ink},
-                           pad_.say("retried after {}", "因 {} 而重试", core::to_string(error))));
+                           pad_.say("retried after {}", core::to_string(error))));
         // There may be millions, so only the latest are read.
         std::vector<RecordId> acked;
         for (const auto& [event, time, run] :
@@ -161,9 +159,9 @@ private:
         std::ranges::reverse(acked);
         const std::int64_t total = state_ != nullptr ? state_->acked : 0;
         Shelf& shelf =
-            add_shelf(pad_.say("Acked: {}", "已确认：{}", total), acked,
+            add_shelf(pad_.say("Acked: {}", total), acked,
                       card({}, {pad_.theme.panel, {pad_.theme.good, 1.5}, pad_.theme.ink},
-                           pad_.say("acked", "已确认")));
+                           pad_.say("acked")));
         shelf.total = total;
         shelf.need = Need::optional;
         if (std::cmp_greater(total, Shelf::cards_max) || source_.cast.producers.size() > 2)
@@ -171,30 +169,27 @@ private:
     }
 
     void add_failures() {
-        const auto add = [&](std::initializer_list<Step> steps, Bilingual title, Bilingual word,
-                             std::optional<HarmSign> sign) {
+        const auto add = [&](std::initializer_list<Step> steps, Translatable title,
+                             Translatable word, std::optional<HarmSign> sign) {
             auto [records, error] = records_that(steps);
             std::erase_if(records, [&](RecordId one) { return !source_.counts_as_failed(one); });
             if (records.empty()) return core::ErrorCode::none;
-            Card like =
-                card({}, pad_.harmed_style(),
-                     pad_.say("{}, {}", "{}，{}", word.in(source_.language), producer_.node));
+            Card like = card({}, pad_.harmed_style(),
+                             pad_.say("{}, {}", word.in(source_.language), producer_.node));
             like.sign = sign;
-            add_shelf(pad_.say(title.en, title.zh, records.size()), records, like).tone =
-                Tone::harm;
+            add_shelf(pad_.say(title, records.size()), records, like).tone = Tone::harm;
             return error;
         };
-        constexpr Bilingual count{"{} failed", "{} 条失败"};
-        constexpr Bilingual failed{"failed", "失败"};
+        constexpr Translatable count = msg("{} failed");
+        constexpr Translatable failed = msg("failed");
         // The sandbox's scoreboard has one number for all three.
         if (source_.is_live) {
             add({Step::failed, Step::unknown, Step::dropped}, count, failed, HarmSign::lost);
             return;
         }
-        add({Step::dropped}, {"Buffered at exit: {}", "退出时在缓冲区：{}"},
-            {"in the buffer when the process ended", "进程结束时还在缓冲区里"}, {});
-        const auto unsure = add({Step::unknown}, {"{} unknown", "{} 条结果不明"},
-                                {"unknown outcome", "结果不明"}, {});
+        add({Step::dropped}, msg("Buffered at exit: {}"),
+            msg("in the buffer when the process ended"), {});
+        const auto unsure = add({Step::unknown}, msg("{} unknown"), msg("unknown outcome"), {});
         const auto error = add({Step::failed}, count, failed, HarmSign::lost);
         if (retry_error_ == core::ErrorCode::none)
             add_error(error != core::ErrorCode::none ? error : unsure);
@@ -213,11 +208,11 @@ private:
 void add_producer_id(const Pad& pad, Box& box) {
     const ProducerView* state = pad.source.producer(box.node);
     if (!pad.shows(Layer::sequences) || state == nullptr) return;
-    box.shelves.push_back({state->producer_id == core::no_producer_id
-                               ? pad.say("No producer ID", "没有生产者 ID")
-                               : pad.say("ID {}, epoch {}", "ID {}，epoch {}",
-                                         state->producer_id.value, state->producer_epoch.value),
-                           Shelf::Need::required, Shelf::Tone::strong});
+    box.shelves.push_back(
+        {state->producer_id == core::no_producer_id
+             ? pad.say("No producer ID")
+             : pad.say("ID {}, epoch {}", state->producer_id.value, state->producer_epoch.value),
+         Shelf::Need::required, Shelf::Tone::strong});
 }
 
 std::vector<Box> producer_boxes(const Pad& pad, double foot) {
@@ -236,8 +231,7 @@ std::vector<Box> producer_boxes(const Pad& pad, double foot) {
         for (const scenario::DatabaseSpec& database : spec->database) {
             boxes.push_back({.shelves = {table_shelf(pad, database.topic, producer.node)}});
             if (database.write == scenario::DatabaseSpec::Write::outbox)
-                boxes.back().shelves.push_back(
-                    {pad.say("with an outbox", "带 outbox"), Shelf::Need::required});
+                boxes.back().shelves.push_back({pad.say("with an outbox"), Shelf::Need::required});
         }
     }
     return boxes;

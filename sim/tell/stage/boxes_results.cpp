@@ -84,14 +84,12 @@ private:
 
     std::string title() const {
         const scenario::ConsumerSpec* spec = source_.spec(reader_);
-        if (spec == nullptr || !spec->process.given)
-            return pad_.say("Read: {}", "已读取：{}", count_);
+        if (spec == nullptr || !spec->process.given) return pad_.say("Read: {}", count_);
         if (spec->process.effect.empty() && redone_ > 0)
-            return pad_.say("Processed: {}, redone: {}", "已处理：{}，重做：{}", count_ - redone_,
-                            redone_);
+            return pad_.say("Processed: {}, redone: {}", count_ - redone_, redone_);
         if (spec->process.effect.empty() || (source_.is_live && reader_.is_share))
-            return pad_.say("Processed: {}", "已处理：{}", count_);
-        return pad_.say("Side effects ({}): {}", "业务效果（{}）：{}",
+            return pad_.say("Processed: {}", count_);
+        return pad_.say("Side effects ({}): {}",
                         scene::effect_name(spec->process.effect, source_.language), count_);
     }
 
@@ -100,7 +98,7 @@ private:
                 .style = scene::ghost_card(pad_.theme),
                 .node = source_.text(harm.node),
                 .place = reader_.name,
-                .state = pad_.say("lost, never processed", "丢失，从未被处理"),
+                .state = pad_.say("lost, never processed"),
                 .sign = HarmSign::lost};
     }
 
@@ -113,12 +111,11 @@ private:
                   .entity = fmt::format("record:{}@{}#{}", source_.text(one.partition), node,
                                         one.offset.value),
                   .place = reader_.name,
-                  .state = pad_.say("from partition {}", "来自分区 {}", one.partition.index),
+                  .state = pad_.say("from partition {}", one.partition.index),
                   .serial = static_cast<std::int64_t>(entry.event.value)};
         if (const auto harm = harmed_.find({entry.event, one.offset}); harm != harmed_.end()) {
             card.sign = sign_of(*harm->second);
-            card.state =
-                pad_.say("{}, {}", "{}，{}", pad_.harm_word(sign_of(*harm->second)), card.state);
+            card.state = pad_.say("{}, {}", pad_.harm_word(sign_of(*harm->second)), card.state);
         }
         const ReplicaView* log = source_.view.log_of(one.partition);
         const LogBatch* batch = log != nullptr ? batch_at(*log, one.offset) : nullptr;
@@ -127,8 +124,8 @@ private:
             own != nullptr && own->is_aborted()) {
             card.style = pad_.harmed_style();
             card.sign = HarmSign::lost;
-            card.detail = pad_.say("aborted", "已中止");
-            card.state = pad_.say("aborted, {}", "已中止，{}", card.state);
+            card.detail = pad_.say("aborted");
+            card.state = pad_.say("aborted, {}", card.state);
         }
         return card;
     }
@@ -175,21 +172,20 @@ Shelf table_shelf(const Pad& pad, const std::string& table, const std::string& n
                   .style = {pad.theme.panel, {pad.theme.ink, 1.2}, pad.theme.ink},
                   .node = node,
                   .place = table,
-                  .state = pad.say("a row of the table {}", "表 {} 的一行", table)};
+                  .state = pad.say("a row of the table {}", table)};
         if (row.is_undone || has_expired) {
             card.style = {
                 pad.theme.frame, {pad.theme.edge, 1.2, scene::Dash::dashed}, pad.theme.quiet};
-            card.state = row.is_undone ? pad.say("rolled back", "已回滚")
-                                       : pad.say("its ID has expired", "ID 已过期");
+            card.state = row.is_undone ? pad.say("rolled back") : pad.say("its ID has expired");
         }
         if (row.is_undone)
             std::erase_if(shelf.cards, [&](const Card& one) { return one.record == card.record; });
         shelf.cards.push_back(std::move(card));
     }
     shelf.total = std::ssize(rows);
-    shelf.title = pad.say("Table {}: {}", "表 {}：{}", table, shelf.total);
-    if (undone > 0) shelf.title += pad.say(", {} rolled back", "，{} 已回滚", undone);
-    if (expired > 0) shelf.title += pad.say(", {} expired", "，{} 已过期", expired);
+    shelf.title = pad.say("Table {}: {}", table, shelf.total);
+    if (undone > 0) shelf.title += pad.say(", {} rolled back", undone);
+    if (expired > 0) shelf.title += pad.say(", {} expired", expired);
     return shelf;
 }
 

@@ -23,8 +23,8 @@ void Marks::button(Rect rect, Button button) {
     if (is_refused && is_refused(button.id)) button.is_enabled = false;
     sketch.begin(scene::EntityKind::button, "button:" + button.id, rect,
                  button.name.empty() ? button.text : button.name,
-                 !button.is_enabled            ? say("not available now", "现在不可用")
-                 : button.look == Look::chosen ? say("selected", "已选中")
+                 !button.is_enabled            ? say("not available now")
+                 : button.look == Look::chosen ? say("selected")
                                                : "");
     scene::TextStyle style = plain(15);
     if (button.look == Look::plain)
@@ -71,11 +71,11 @@ void Marks::stepper(Rect rect, const std::string& id, const std::string& name,
                     const std::string& text) {
     const double side = rect.height;
     button({rect.x, rect.y, side, side},
-           {.id = id + ":-", .icon = Icon::minus, .name = say("{}: fewer", "{}：减少", name)});
+           {.id = id + ":-", .icon = Icon::minus, .name = say("{}: fewer", name)});
     sketch.text({rect.x + side, rect.y, rect.width - 2 * side, side}, text,
                 text == name ? quiet(14, Align::centre) : bold(18, Align::centre));
     button({rect.right() - side, rect.y, side, side},
-           {.id = id + ":+", .icon = Icon::plus, .name = say("{}: more", "{}：增加", name)});
+           {.id = id + ":+", .icon = Icon::plus, .name = say("{}: more", name)});
 }
 
 }  // namespace brokerscope::sim::stage

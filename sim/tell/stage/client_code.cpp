@@ -103,8 +103,8 @@ private:
         code_.current = line;
         code_.is_past_current = is_past;
         code_.status = !code_.has_stopped ? std::move(status)
-                       : is_past          ? source_.say("Stopped after this line", "停在这一行之后")
-                                 : source_.say("Stopped during this line", "停在这一行中间");
+                       : is_past          ? source_.say("Stopped after this line")
+                                          : source_.say("Stopped during this line");
     }
 
     void find_place() {
@@ -123,7 +123,7 @@ private:
                 turn = history.turns.latest(node, trace::EventId{turn->event.value - 1});
         }
         if (turn != nullptr && turn->value == Turn::committing && commit_line_)
-            return place_at(*commit_line_, false, source_.say("Committing", "正在提交"));
+            return place_at(*commit_line_, false, source_.say("Committing"));
         const auto all = history.polled.of(node, now);
         const History::Polled* latest = nullptr;
         bool has_more = false;
@@ -134,18 +134,17 @@ private:
         }
         const std::string label = latest != nullptr ? source_.label(latest->delivery.record) : "";
         if (latest != nullptr && latest->gone > now)
-            return place_at(work_line_, false, source_.say("Working on {}", "正在处理 {}", label));
+            return place_at(work_line_, false, source_.say("Working on {}", label));
         const auto is_after_turn = [&](trace::EventId event) {
             return turn == nullptr || event > turn->event;
         };
         const bool commits_next = commit_line_ && *commit_line_ > work_line_;
         if (latest != nullptr && is_after_turn(latest->gone) &&
             (has_more || commits_next || latest->gone == now || code_.has_stopped))
-            return place_at(work_line_, true, source_.say("Done with {}", "{} 处理完毕", label));
+            return place_at(work_line_, true, source_.say("Done with {}", label));
         if (has_more && commit_line_ && !is_after_turn(all.back().event))
-            return place_at(*commit_line_, true, source_.say("Committed", "已提交"));
-        place_at(0, has_more,
-                 has_more ? source_.say("Polled", "已拉取") : source_.say("Waiting", "等待中"));
+            return place_at(*commit_line_, true, source_.say("Committed"));
+        place_at(0, has_more, has_more ? source_.say("Polled") : source_.say("Waiting"));
     }
 
     const Source& source_;
@@ -239,11 +238,10 @@ void draw_code(Pad& pad, const Code& code, Rect area) {
         while (style.size > 13 && text_width(line, style) > area.width) style.size -= 1;
 
     std::string state = fmt::format("{}", fmt::join(code.lines, "; "));
-    if (code.current)
-        state += pad.say(". Line {}. {}", "。第 {} 行。{}", *code.current + 1, code.status);
+    if (code.current) state += pad.say(". Line {}. {}", *code.current + 1, code.status);
     if (!pad.source.emphasis.is_aiming)
         pad.begin(EntityKind::mark, "mark:code:" + code.node, sheet,
-                  pad.say("code of {}", "{} 的代码", code.node), state);
+                  pad.say("code of {}", code.node), state);
     pad.sketch.box(sheet, 7, {pad.theme.panel}, {pad.theme.edge, 1});
     if (code.current) {
         const Rect line = row(*code.current);
@@ -265,9 +263,9 @@ void draw_code(Pad& pad, const Code& code, Rect area) {
     Rect foot{area.x, sheet.bottom() + 3, area.width, code_status_line - 4};
     if (code.may_swap && !pad.source.emphasis.is_aiming) {
         const Button swap{.id = "swap:" + code.node,
-                          .text = pad.say("Swap", "交换"),
+                          .text = pad.say("Swap"),
                           .look = Button::Look::dark,
-                          .name = pad.say("Swap the two lines", "交换这两行")};
+                          .name = pad.say("Swap the two lines")};
         const double width = pad.width_of(swap);
         pad.button({foot.right() + 5 - width, foot.y, width, foot.height}, swap);
         foot.width -= width;

@@ -176,10 +176,10 @@ public:
     void draw() {
         const std::size_t count = lanes_.front().work.size();
         pad_.sketch.box(area_, 14, {pad_.theme.panel}, {pad_.theme.hairline, 1.5});
-        pad_.write({bars_.x, area_.y + 5, bars_.width, 22},
-                   {pad_.say("Request {}", "第 {} 个请求", shown_ + 1)}, pad_.bold());
+        pad_.write({bars_.x, area_.y + 5, bars_.width, 22}, {pad_.say("Request {}", shown_ + 1)},
+                   pad_.bold());
         pad_.write({strips_.x, area_.y + 5, strips_.width, 22},
-                   {pad_.say("All requests: {}", "全部请求：{}", count)}, pad_.bold());
+                   {pad_.say("All requests: {}", count)}, pad_.bold());
         for (int tick = 0; tick <= 4; ++tick) {
             const double x = bars_.x + bars_.width * tick / 4;
             pad_.sketch.line({x, bars_.y}, {x, bars_.bottom()}, {pad_.theme.track, 1});
@@ -226,7 +226,7 @@ private:
             pad_.arrow(corner, {x, corner.y}, pen);
         }
         if (lane.node.empty())
-            return scene::draw_card(pad_.sketch, rect, pad_.say("Kafka topic", "Kafka 主题"),
+            return scene::draw_card(pad_.sketch, rect, pad_.say("Kafka topic"),
                                     scene::leader_card(pad_.theme));
         pad_.node_card(rect, lane.node);
         pad_.node_title(rect.inset(5), lane.node,
@@ -259,11 +259,11 @@ private:
         const std::string took = duration_text(work.to - work.from);
         const std::string text =
             work.state == State::failed
-                ? (is_reader(index) ? pad_.say("skipped", "被跳过") : pad_.say("failed", "失败"))
+                ? (is_reader(index) ? pad_.say("skipped") : pad_.say("failed"))
             : work.state == State::open ? ""
             : work.state == State::late
-                ? pad_.say("{} later", "{} 之后", duration_text(work.from - start))
-            : index == 0 ? pad_.say("waits {}", "等待 {}", took)
+                ? pad_.say(msg("after a start", "{} later"), duration_text(work.from - start))
+            : index == 0 ? pad_.say("waits {}", took)
                          : took;
         pad_.sketch.box(bar, 4, brush_of(work.state, index), {pad_.theme.edge, 1});
         TextStyle style = work.state == State::failed ? pad_.harmful() : pad_.bold(14);
@@ -290,18 +290,18 @@ private:
                 .state;
         };
         std::string text;
-        const auto count = [&](State state, std::string_view en, std::string_view zh) {
+        const auto count = [&](State state, Translatable pattern) {
             const auto found = std::ranges::count(work, state, &Work::state);
             if (found > 0)
-                text += (text.empty() ? "" : pad_.say(", ", "，")) + pad_.say(en, zh, found);
+                text += (text.empty() ? "" : pad_.say(msg("between clauses", ", "))) +
+                        pad_.say(pattern, found);
             return found;
         };
-        count(State::done, "{} done", "{} 完成");
-        count(State::late, "{} late", "{} 延迟");
-        count(State::open, "{} waiting", "{} 等待");
-        const bool has_failed =
-            (is_reader(index) ? count(State::failed, "{} skipped", "{} 被跳过")
-                              : count(State::failed, "{} failed", "{} 失败")) > 0;
+        count(State::done, msg("{} done"));
+        count(State::late, msg("{} late"));
+        count(State::open, msg("{} waiting"));
+        const bool has_failed = (is_reader(index) ? count(State::failed, msg("{} skipped"))
+                                                  : count(State::failed, msg("{} failed"))) > 0;
         const Rect strip{strips_.x, middle_of(index) - 17, strips_.width, 16};
         const std::string name = lanes_[index].node.empty() ? "Kafka" : lanes_[index].node;
         pad_.begin(EntityKind::mark, "mark:requests@" + name, strip, name, text);

@@ -31,19 +31,19 @@ public:
         pad_.node_title({frame.x + 12, frame.y + 4, pitch_, 28}, broker, Icon::broker, true);
         pad_.sketch.line({frame.x + 12, border}, {frame.right() - 12, border},
                          {pad_.theme.edge, 1, scene::Dash::dashed});
-        pad_.sketch.text({frame.x + 12, border - 20, 100, 18}, pad_.say("User space", "用户空间"),
+        pad_.sketch.text({frame.x + 12, border - 20, 100, 18}, pad_.say("User space"),
                          pad_.quiet());
-        pad_.sketch.text({frame.x + 12, border + 2, 140, 18},
-                         pad_.say("Kernel and devices", "内核和设备"), pad_.quiet());
+        pad_.sketch.text({frame.x + 12, border + 2, 140, 18}, pad_.say("Kernel and devices"),
+                         pad_.quiet());
 
         const bool is_plain = source_.scenario.cluster.cpu.four_copies;
         const double low = border + 34;
-        const Rect disk = station(0, low, pad_.say("Disk", "磁盘"), true);
-        const Rect cache = station(1, low, pad_.say("Page cache", "页缓存"), true);
-        const Rect heap = station(1.5, border - size_.height - 28,
-                                  pad_.say("Broker's heap", "Broker 的堆"), is_plain);
-        const Rect socket = station(2, low, pad_.say("Socket buffer", "Socket 缓冲区"), is_plain);
-        const Rect card = station(3, low, pad_.say("NIC", "网卡"), true);
+        const Rect disk = station(0, low, pad_.say("Disk"), true);
+        const Rect cache = station(1, low, pad_.say("Page cache"), true);
+        const Rect heap =
+            station(1.5, border - size_.height - 28, pad_.say("Broker's heap"), is_plain);
+        const Rect socket = station(2, low, pad_.say("Socket buffer"), is_plain);
+        const Rect card = station(3, low, pad_.say("NIC"), true);
         const double y = disk.centre().y;
         copy({{disk.right(), y}, {cache.x, y}}, {(disk.right() + cache.x) / 2, y - 20}, true,
              false);
@@ -63,10 +63,8 @@ public:
                              pad_.accented(16));
         }
         const Rect total{frame.right() - 164, frame.y + 10, 150, 30};
-        pad_.write(total, {pad_.say("{} copies", "{} 次拷贝", copies_)},
-                   pad_.bold(26, Align::right));
-        pad_.write({total.x, total.bottom(), total.width, 20},
-                   {pad_.say("{} by the CPU", "CPU 拷贝 {} 次", by_cpu_)},
+        pad_.write(total, {pad_.say("{} copies", copies_)}, pad_.bold(26, Align::right));
+        pad_.write({total.x, total.bottom(), total.width, 20}, {pad_.say("{} by the CPU", by_cpu_)},
                    pad_.quiet(14, Align::right));
         draw_consumer({area_.right() - size_.width, low, size_.width, size_.height}, card.right());
     }
@@ -84,7 +82,7 @@ private:
         else
             pad_.write(
                 {rect.x, rect.y + 26, rect.width, rect.height - 30},
-                {is_used ? pad_.say("if not cached", "未缓存时才读") : pad_.say("skipped", "跳过")},
+                {is_used ? pad_.say("if not cached") : pad_.say(msg("by a copier", "skipped"))},
                 pad_.quiet(14, Align::centre));
         return rect;
     }

@@ -50,14 +50,13 @@ private:
         const SharePartitionView& share = known != nullptr ? known->share : unread;
         std::string title = source_.text(partition);
         if (share.start.is_known())
-            title += pad_.say(": start offset {}", "：起始偏移量 {}", share.start.offset.value);
-        if (hidden > 0)
-            title += pad_.say(" ({} more not shown)", "（另有 {} 个分区未显示）", hidden);
+            title += pad_.say(": start offset {}", share.start.offset.value);
+        if (hidden > 0) title += pad_.say(" ({} more not shown)", hidden);
         pad_.begin(EntityKind::mark, "mark:locks:" + source_.text(partition), row, reader_.title,
                    title);
         pad_.sketch.box(row, 10, {pad_.theme.frame}, {pad_.theme.link, 1});
         pad_.write({row.x + gap, row.y + 4, row.width - 2 * gap, 22},
-                   {pad_.say("{}, {}", "{}，{}", reader_.title, title), title}, pad_.bold(15));
+                   {pad_.say("{}, {}", reader_.title, title), title}, pad_.bold(15));
         pad_.sketch.end();
         const ReplicaView* log = source_.view.log_of(partition);
         if (log == nullptr) return;
@@ -68,26 +67,25 @@ private:
         for (core::Offset offset = first; offset < std::min(log->hw, first + places); ++offset) {
             const Rect slot{row.x + gap + static_cast<double>(offset - first) * slot_width,
                             row.y + 28, slot_width - gap, 0};
-            pad_.write(
-                {slot.x, slot.y, slot.width, 17},
-                {pad_.say("offset {}", "偏移量 {}", offset.value), fmt::to_string(offset.value)},
-                pad_.quiet(14, Align::centre));
+            pad_.write({slot.x, slot.y, slot.width, 17},
+                       {pad_.say("offset {}", offset.value), fmt::to_string(offset.value)},
+                       pad_.quiet(14, Align::centre));
             draw_record(*log, share, offset, slot);
         }
     }
 
     std::string state_of(const SharedRecords& one, const SharePartitionView& share,
                          core::Offset offset) const {
-        if (one.state == State::accepted) return pad_.say("accepted", "已确认");
+        if (one.state == State::accepted) return pad_.say("accepted");
         if (one.state == State::archived)
-            return one.why == trace::ShareCause::rejected ? pad_.say("rejected", "已拒绝")
-                                                          : pad_.say("archived", "已归档");
-        if (offset < share.start.offset) return pad_.say("before start", "在起点之前");
+            return one.why == trace::ShareCause::rejected ? pad_.say("rejected")
+                                                          : pad_.say("archived");
+        if (offset < share.start.offset) return pad_.say("before start");
         if (one.state == State::locked)
-            return pad_.say("{} s left", "锁剩 {} 秒", one.seconds_left(source_.time));
-        if (one.deliveries == 0) return pad_.say("available", "可投递");
-        return one.why == trace::ShareCause::expired ? pad_.say("lock expired", "锁已过期")
-                                                     : pad_.say("released", "已释放");
+            return pad_.say("{} s left", one.seconds_left(source_.time));
+        if (one.deliveries == 0) return pad_.say("available");
+        return one.why == trace::ShareCause::expired ? pad_.say("lock expired")
+                                                     : pad_.say("released");
     }
 
     void draw_record(const ReplicaView& log, const SharePartitionView& share, core::Offset offset,
@@ -101,23 +99,21 @@ private:
         const bool is_locked = one.state == State::locked;
         const std::string holder = source_.text(one.client), broker = source_.text(log.node),
                           state = state_of(one, share, offset);
-        const std::string count =
-            pad_.say("delivery {}/{}", "第 {}/{} 次", one.deliveries, share.delivery_limit);
+        const std::string count = pad_.say("delivery {}/{}", one.deliveries, share.delivery_limit);
         const scene::CardStyle style = is_locked                      ? pad_.member_style(holder)
                                        : one.state == State::archived ? pad_.harmed_style()
                                        : one.state == State::accepted ? scene::idle_card(pad_.theme)
                                                                       : pad_.waiting_style();
         const double width = std::clamp(pad_.card_width(*record), card.width, slot.width);
-        pad_.card({slot.centre().x - width / 2, slot.y + 20, width, card.height},
-                  {.record = *record,
-                   .style = style,
-                   .node = broker,
-                   .entity = fmt::format("record:{}@{}#{}", source_.text(log.partition), broker,
-                                         offset.value),
-                   .place = fmt::format("{}#{}", broker, offset.value),
-                   .state = is_locked ? pad_.say("locked by {}, {}, {}", "被 {} 锁定，{}，{}",
-                                                 holder, state, count)
-                                      : state});
+        pad_.card(
+            {slot.centre().x - width / 2, slot.y + 20, width, card.height},
+            {.record = *record,
+             .style = style,
+             .node = broker,
+             .entity =
+                 fmt::format("record:{}@{}#{}", source_.text(log.partition), broker, offset.value),
+             .place = fmt::format("{}#{}", broker, offset.value),
+             .state = is_locked ? pad_.say("locked by {}, {}, {}", holder, state, count) : state});
         const auto line = [&](double y) {
             return Rect{slot.x - 4, slot.y + y, slot.width + 8, 19};
         };
@@ -154,9 +150,9 @@ private:
                             {*record, pad_.member_style(member), member,
                              fmt::format("record:{}@{}#{}", source_.text(read.partition), member,
                                          offset.value),
-                             member, pad_.say("being processed", "正在处理")});
+                             member, pad_.say("being processed")});
         }
-        shelf.title = shelf.cards.empty() ? "" : pad_.say("Processing", "正在处理");
+        shelf.title = shelf.cards.empty() ? "" : pad_.say("Processing");
         return shelf;
     }
 

@@ -51,12 +51,11 @@ public:
         const auto head = [&](double from, double to, const std::string& text, Align align) {
             pad_.write({from, area_.y, to - from, heading - 4}, {text}, pad_.quiet(14, align));
         };
-        head(rows_.begin()->second.x + 8, epoch_x_,
-             pad_.say("Time without the leader", "失去 Leader 的时间"), Align::left);
-        head(epoch_x_, votes_x_, "Epoch", Align::centre);
-        head(votes_x_, log_x_, pad_.say("Votes collected", "得票"), Align::centre);
-        head(log_x_, area_.right(), pad_.say("Metadata log, by offset", "元数据日志（按偏移量）"),
+        head(rows_.begin()->second.x + 8, epoch_x_, pad_.say("Time without the leader"),
              Align::left);
+        head(epoch_x_, votes_x_, "Epoch", Align::centre);
+        head(votes_x_, log_x_, pad_.say("Votes collected"), Align::centre);
+        head(log_x_, area_.right(), pad_.say("Metadata log, by offset"), Align::left);
         for (const auto& [node, rect] : rows_) draw_voter(node, rect);
         const Router router = [this](const std::string& from, const std::string& to,
                                      const Cargo*) -> Path {
@@ -86,17 +85,16 @@ private:
     std::string role_of(const NodeView& node) const {
         switch (node.voter.value_or(VoterState::unattached)) {
             case VoterState::leader:
-                return &node == source_.view.active_controller() ? pad_.say("Active", "活动")
-                                                                 : pad_.say("Deposed", "已被取代");
+                return &node == source_.view.active_controller() ? pad_.say("Active")
+                                                                 : pad_.say("Deposed");
             case VoterState::follower: return "Follower";
-            case VoterState::candidate: return pad_.say("Candidate", "候选者");
-            case VoterState::prospective: return pad_.say("Pre-vote", "预投票");
-            case VoterState::resigned: return pad_.say("Resigned", "已辞职");
+            case VoterState::candidate: return pad_.say("Candidate");
+            case VoterState::prospective: return pad_.say("Pre-vote");
+            case VoterState::resigned: return pad_.say("Resigned");
             case VoterState::unattached: break;
         }
-        return vote_of(node.name, node.quorum_epoch) != core::no_broker
-                   ? pad_.say("Voted", "已投票")
-                   : pad_.say("No leader", "无 Leader");
+        return vote_of(node.name, node.quorum_epoch) != core::no_broker ? pad_.say("Voted")
+                                                                        : pad_.say("No leader");
     }
 
     core::BrokerId vote_of(trace::Name voter, core::LeaderEpoch epoch) const {
@@ -128,8 +126,7 @@ private:
             leads && is_wide_ && rect.height >= 72 && all.size() > 1 &&
             all[all.size() - 2].value.second.value + 1 < node->quorum_epoch.value)
             pad_.write({epoch_x_ - 40, middle + 16, votes_x_ - epoch_x_ + 80, 18},
-                       {pad_.say("nobody won epoch {}", "epoch {} 无人当选",
-                                 node->quorum_epoch.value - 1)},
+                       {pad_.say("nobody won epoch {}", node->quorum_epoch.value - 1)},
                        pad_.quiet(14, Align::centre));
         draw_votes(name, *node, {votes_x_, middle, log_x_ - votes_x_ - 8, 20});
         draw_log(logs_[name], middle,
@@ -174,8 +171,8 @@ private:
                                                   &scenario::Controller::node_id);
             if (node.voter && chosen != voters.end())
                 pad_.write({line.x, line.y - 10, line.width, 20},
-                           {pad_.say("voted for {}", "投给 {}", chosen->id),
-                            pad_.say("voted for {}", "投给 {}", short_name(chosen->id))},
+                           {pad_.say("voted for {}", chosen->id),
+                            pad_.say("voted for {}", short_name(chosen->id))},
                            pad_.quiet(14, Align::centre));
             return;
         }
@@ -193,12 +190,11 @@ private:
             x += pitch;
         }
         // How many are needed is a cause, which a question may ask for.
-        pad_.write(
-            {line.x, line.y + 4, line.width, 18},
-            {pad_.shows(Layer::causes) ? pad_.say("{} of {}, {} needed", "{} / {}，需要 {}",
-                                                  granted, voters.size(), voters.size() / 2 + 1)
-                                       : pad_.say("{} of {}", "{} / {}", granted, voters.size())},
-            pad_.bold(14, Align::centre));
+        pad_.write({line.x, line.y + 4, line.width, 18},
+                   {pad_.shows(Layer::causes) ? pad_.say("{} of {}, {} needed", granted,
+                                                         voters.size(), voters.size() / 2 + 1)
+                                              : pad_.say("{} of {}", granted, voters.size())},
+                   pad_.bold(14, Align::centre));
     }
 
     void draw_log(const MetadataLog& log, double middle, const scene::CardStyle& committed) {

@@ -87,8 +87,8 @@ double draw_layer_menu(Pad& pad, Rect area) {
     const double rows = std::ceil(static_cast<double>(layers.size()) / columns);
     if (rows > 9) pitch.height = 34;  // so that it fits on a phone
     const Rect menu{area.x, area.y, columns * pitch.width + 14, rows * pitch.height + 14};
-    pad.begin(EntityKind::mark, "mark:layers", menu, pad.say("Layers", "图层"),
-              pad.say("Choose what the stage shows.", "选择舞台显示的内容。"));
+    pad.begin(EntityKind::mark, "mark:layers", menu, pad.say("Layers"),
+              pad.say("Choose what the stage shows."));
     pad.sketch.box(menu, 12, {pad.theme.frame}, {pad.theme.ink, 1.5});
     for (double i = 0; const Layer layer : layers) {
         pad.button({menu.x + 10 + std::fmod(i, columns) * pitch.width,

@@ -159,10 +159,9 @@ private:
 
 std::string Exposure::text(const Source& source) const {
     if (records == 0)
-        return kind == Kind::loss ? source.say("may lose records", "可能丢消息")
-                                  : source.say("may duplicate", "可能重复");
-    return kind == Kind::loss ? source.say("may lose {}", "可能丢 {} 条", records)
-                              : source.say("may duplicate {}", "可能重复 {} 条", records);
+        return kind == Kind::loss ? source.say("may lose records") : source.say("may duplicate");
+    return kind == Kind::loss ? source.say("may lose {}", records)
+                              : source.say("may duplicate {}", records);
 }
 
 std::vector<Exposure> exposures(const Source& source, Tool tool) {

@@ -29,10 +29,10 @@ double draw_tool_buttons(Pad& pad, Rect line, double width, const Options& optio
         for (const Button& button : buttons) sum += pad.width_of(button) + gap;
         return sum;
     };
-    buttons.push_back({"layers", pad.say("Layers", "图层"), Icon::none,
+    buttons.push_back({"layers", pad.say("Layers"), Icon::none,
                        options.is_menu_open ? Button::Look::chosen : Button::Look::plain});
     if (pad.source.emphasis.zoom && !options.scores)
-        buttons.push_back({"zoom-out", pad.say("All partitions", "所有分区")});
+        buttons.push_back({"zoom-out", pad.say("All partitions")});
     for (Button& button : buttons | std::views::reverse)
         if (button.icon != Icon::none && total() > width) button.text.clear();
     line.width = std::min(total() - gap, line.width);
@@ -42,11 +42,10 @@ double draw_tool_buttons(Pad& pad, Rect line, double width, const Options& optio
 
 void draw_tool_hint(Pad& pad, Rect line, Tool tool, bool has_targets) {
     if (tool != Tool::other && !has_targets)
-        pad.write(line,
-                  {pad.say("Not possible now. Click a node to see why.",
-                           "现在不可用，点击节点可查看原因。"),
-                   pad.say("Not possible now.", "现在不可用。")},
-                  pad.bold(15));
+        pad.write(
+            line,
+            {pad.say("Not possible now. Click a node to see why."), pad.say("Not possible now.")},
+            pad.bold(15));
     else
         pad.write(line, {hint_of(tool, pad.language), std::string(title_of(tool).in(pad.language))},
                   pad.bold(15));
@@ -71,17 +70,17 @@ void draw_zoom_path(Pad& pad, Rect line, const Options& options,
     const std::string topic = options.zoomed_topic();
     const auto partition = pad.source.emphasis.zoom;
     if (std::ranges::count(topics, topic) == 0) {
-        if (topics.size() < 2 || !add("", pad.say("All topics", "所有主题"), "")) return;
+        if (topics.size() < 2 || !add("", pad.say("All topics"), "")) return;
         for (const std::string& one : topics)
             if (!add("zoom:" + one, one, &one == &topics.front() ? "›" : "·")) break;
         return;
     }
-    if (topics.size() > 1) add("zoom-out", pad.say("All topics", "所有主题"), "");
+    if (topics.size() > 1) add("zoom-out", pad.say("All topics"), "");
     add(!partition          ? ""
         : topics.size() > 1 ? "zoom:" + topic
                             : "zoom-out",
         topic, topics.size() > 1 ? "›" : "");
-    if (partition) add("", pad.say("partition {}", "分区 {}", partition->index), "›");
+    if (partition) add("", pad.say("partition {}", partition->index), "›");
 }
 
 /// There is room for the two most serious. A minor one shows only if it is all that there is.
@@ -97,13 +96,11 @@ std::vector<scene::OtherHarm> shown_others(const HarmCounts& harm, std::string_v
 void begin_counts(Pad& pad, Rect place, const HarmCounts& harm) {
     std::int64_t acked = 0;
     for (const ProducerView& producer : pad.source.view.producers()) acked += producer.acked;
-    std::string description = pad.say("acked {}, lost {}, duplicated {}, out of order {}",
-                                      "已确认 {}，丢失 {}，重复 {}，乱序 {}", acked, harm.lost,
-                                      harm.duplicated, harm.out_of_order);
+    std::string description = pad.say("acked {}, lost {}, duplicated {}, out of order {}", acked,
+                                      harm.lost, harm.duplicated, harm.out_of_order);
     for (const scene::OtherHarm& other : scene::other_harms(harm, pad.language))
-        description += pad.say(", {}", "，{}", other.text);
-    pad.begin(EntityKind::mark, "mark:score", place, pad.say("Records so far", "目前的消息"),
-              description);
+        description += pad.say(", {}", other.text);
+    pad.begin(EntityKind::mark, "mark:score", place, pad.say("Records so far"), description);
 }
 
 struct LessonCount {
@@ -120,13 +117,11 @@ std::vector<LessonCount> lesson_counts(const Pad& pad, const HarmCounts& harm) {
         waiting += std::ssize(buffered_records(producer));
     }
     std::vector<LessonCount> counts;
-    if (waiting > 0) counts.push_back({pad.say("{} pending", "{} 发送中", waiting), waiting});
+    if (waiting > 0) counts.push_back({pad.say("{} pending", waiting), waiting});
     // A direct call counts as acked too, which would mislead.
-    if (pad.source.cast.services.empty())
-        counts.push_back({pad.say("{} acked", "{} 已确认", acked), acked});
+    if (pad.source.cast.services.empty()) counts.push_back({pad.say("{} acked", acked), acked});
     if (harm.failed > 0)
-        counts.push_back(
-            {pad.say("{} failed", "{} 失败", harm.failed), harm.failed, HarmSign::lost});
+        counts.push_back({pad.say("{} failed", harm.failed), harm.failed, HarmSign::lost});
     for (const std::vector<scene::OtherHarm> others = shown_others(harm, pad.language);
          const scene::OtherHarm& other : others | std::views::reverse)
         counts.push_back(
@@ -195,8 +190,8 @@ void draw_document_headline(Pad& pad, Rect line, const Options& options, const S
     if (!options.has_controls) return;
     const Rect path{line.x, first_line + 2, end - line.x, path_line - 4};
     if (options.tool) return draw_tool_hint(pad, path, *options.tool, !options.targets.empty());
-    Button find{.id = "find", .text = pad.say("Find a key or value", "查找键或值")};
-    if (path.width < 440) find.name = std::exchange(find.text, pad.say("Find", "查找"));
+    Button find{.id = "find", .text = pad.say("Find a key or value")};
+    if (path.width < 440) find.name = std::exchange(find.text, pad.say("Find"));
     const double width = std::min(pad.width_of(find), path.width);
     pad.button({path.right() - width, path.y, width, path.height}, find);
     draw_zoom_path(pad, {path.x, path.y, path.width - width - 8, path.height}, options, topics);

@@ -65,13 +65,11 @@ void draw_links(Pad& pad, const Router& router) {
         taken.push_back(grip_on(path, taken));
         pad.begin(EntityKind::link, fmt::format("link:{}~{}", a, b), taken.back(),
                   fmt::format("{} ~ {}", a, b),
-                  std::min(there, back) == Barrier::cut
-                      ? pad.say("cut: nothing arrives", "已切断：都到不了")
+                  std::min(there, back) == Barrier::cut ? pad.say("cut: nothing arrives")
                   : std::max(there, back) == Barrier::cut
-                      ? pad.say("one-way: nothing arrives at {}", "单向：到不了 {}",
-                                there == Barrier::cut ? b : a)
-                  : std::max(there, back) == Barrier::slow ? pad.say("slow", "变慢")
-                                                           : pad.say("connected", "已连接"));
+                      ? pad.say("one-way: nothing arrives at {}", there == Barrier::cut ? b : a)
+                  : std::max(there, back) == Barrier::slow ? pad.say("slow")
+                                                           : pad.say("connected"));
         if (i < faulty)
             draw_barrier(pad, path, signs.emplace_back(grip_on(path, signs)).centre(), there, back);
         pad.sketch.end();

@@ -3,7 +3,7 @@
 
 #include "core/base/hash.h"
 #include "sim/judge/view/harm.h"
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 #include "sim/tell/scene/cards.h"
 #include "sim/tell/scene/icons.h"
 #include "sim/tell/scene/text_metrics.h"
@@ -56,11 +56,6 @@ struct Marks {
     Marks(scene::DrawList& into, const scene::Theme& look, std::string_view tongue)
         : list(into), sketch(into), theme(look), language(tongue) {}
 
-    template <class... Values>
-    std::string say(std::string_view en, std::string_view zh, const Values&... values) const {
-        return Speech(language).format({en, zh}, fmt::make_format_args(values...));
-    }
-
     TextStyle plain(double size = 14, Align align = Align::left) const;
     TextStyle bold(double size = 16, Align align = Align::left) const;
     TextStyle quiet(double size = 14, Align align = Align::left) const;
@@ -104,6 +99,7 @@ struct Marks {
     scene::Sketch sketch;
     const scene::Theme& theme;
     std::string_view language;
+    Speech say{language};
     std::function<bool(std::string_view id)> is_refused;  ///< of a button; may be empty
     std::vector<Rect> uncovered;                          ///< names, pills and messages
     /// Those of records. A message may pass over one, but does not step aside onto it.

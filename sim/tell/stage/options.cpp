@@ -12,31 +12,31 @@ std::optional<Layer> layer_named(std::string_view word) {
     return static_cast<Layer>(found - std::begin(scenario::layer_words));
 }
 
-Bilingual title_of(Layer layer) {
-    static constexpr Bilingual titles[] = {{"Replicas", "副本"},
-                                           {"Watermarks, commits", "水位和提交"},
-                                           {"Consumer positions", "消费位置"},
-                                           {"Leader epochs", "Leader epoch"},
-                                           {"Keys", "键"},
-                                           {"Batches", "批次"},
-                                           {"Sequence numbers", "序号"},
-                                           {"Buffers and errors", "缓冲区和错误"},
-                                           {"Acks and retries", "确认和重试"},
-                                           {"Side effects, tables", "业务效果和表"},
-                                           {"Transactions", "事务"},
-                                           {"Group coordinators", "组协调者"},
-                                           {"Disks", "磁盘"},
-                                           {"All requests", "所有请求"},
-                                           {"Waiting fetches", "等待中的 Fetch"},
-                                           {"Causes of stalls", "停滞的原因"},
-                                           {"Counts of records", "消息计数"},
-                                           {"Controller quorum", "控制器 quorum"},
-                                           {"Calls and waits", "调用和等待"},
-                                           {"Copy path", "拷贝路径"},
-                                           {"Record locks", "消息锁"},
-                                           {"Leaders, controllers", "Leader 和控制器"},
-                                           {"Consumer code", "消费者代码"},
-                                           {"Producer code", "生产者代码"}};
+Translatable title_of(Layer layer) {
+    static constexpr Translatable titles[] = {msg("Replicas"),
+                                              msg("Watermarks, commits"),
+                                              msg("Consumer positions"),
+                                              msg("Leader epochs"),
+                                              msg("Keys"),
+                                              msg("Batches"),
+                                              msg("Sequence numbers"),
+                                              msg("Buffers and errors"),
+                                              msg("Acks and retries"),
+                                              msg("Side effects, tables"),
+                                              msg("Transactions"),
+                                              msg("Group coordinators"),
+                                              msg("Disks"),
+                                              msg("All requests"),
+                                              msg("Waiting fetches"),
+                                              msg("Causes of stalls"),
+                                              msg("Counts of records"),
+                                              msg("Controller quorum"),
+                                              msg("Calls and waits"),
+                                              msg("Copy path"),
+                                              msg("Record locks"),
+                                              msg("Leaders, controllers"),
+                                              msg("Consumer code"),
+                                              msg("Producer code")};
     static_assert(std::size(titles) == std::size(scenario::layer_words));
     static_assert(std::size(titles) == std::to_underlying(Layer::producer_code) + 1);
     return titles[std::to_underlying(layer)];

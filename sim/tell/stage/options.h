@@ -2,7 +2,7 @@
 // What a lesson step or the user has chosen to see on the stage.
 
 #include "sim/judge/view/scores.h"
-#include "sim/scenario/bilingual.h"
+#include "sim/language/catalog.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/stage/tools.h"
 
@@ -49,7 +49,7 @@ enum class Layer : std::uint8_t {
 };
 
 std::optional<Layer> layer_named(std::string_view word);
-Bilingual title_of(Layer layer);
+Translatable title_of(Layer layer);
 
 class Layers {
 public:

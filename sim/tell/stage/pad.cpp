@@ -129,9 +129,9 @@ void Pad::card(Rect rect, const Card& card) {
         (id.starts_with("record:") && source.is_ringed(card.record, card.sign.has_value())))
         scene::draw_attention(sketch, rect, theme);
     std::string state = card.state;
-    if (const Key* key = key_of(card.record)) state += say(", key {}", "，键 {}", key->text);
+    if (const Key* key = key_of(card.record)) state += say(", key {}", key->text);
     if (source.is_tombstone(card.record))
-        state += say(", {}", "，{}", scene::tombstone_words.in(source.language));
+        state += say(", {}", scene::tombstone_words.in(source.language));
     if (!source.emphasis.is_aiming)
         begin(id.starts_with("record:") ? EntityKind::record : EntityKind::mark, id, rect,
               source.record_name(card.record, card.node), std::move(state));
@@ -189,9 +189,9 @@ scene::CardStyle Pad::member_style(std::string_view node) const {
 }
 
 std::string Pad::harm_word(HarmSign sign) const {
-    return sign == HarmSign::lost        ? say("lost", "丢失")
-           : sign == HarmSign::duplicate ? say("duplicated", "重复")
-                                         : say("out of order", "乱序");
+    return sign == HarmSign::lost        ? say("lost")
+           : sign == HarmSign::duplicate ? say("duplicated")
+                                         : say("out of order");
 }
 
 }  // namespace brokerscope::sim::stage

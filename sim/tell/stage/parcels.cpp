@@ -145,7 +145,7 @@ private:
             return source_.scenario.service(source_.text(node)) != nullptr;
         };
         return is_service(message.from) || is_service(message.to)
-                   ? pad_.say("Call", "调用")
+                   ? pad_.say("Call")
                    : std::string(core::to_string(message.api));
     }
 
@@ -159,8 +159,8 @@ private:
                        : std::string(core::to_string(cargo->error));
         }
         if (parcel.message().api == core::ApiKey::offset_commit && parcel.is_request())
-            return pad_.say("commit", "提交");
-        return parcel.is_request() ? api_of(parcel.message()) : pad_.say("response", "响应");
+            return pad_.say("commit");
+        return parcel.is_request() ? api_of(parcel.message()) : pad_.say("response");
     }
 
     void begin(const Parcel& parcel, Rect rect) {
@@ -168,17 +168,16 @@ private:
         if (source_.is_live) return;
         if (const auto known = entities_.find(head.message); known != entities_.end())
             return pad_.sketch.belong(known->second);
-        std::string name =
-            pad_.say(parcel.is_request() ? "{} request from {} to {}" : "{} response from {} to {}",
-                     parcel.is_request() ? "{} 请求：{} → {}" : "{} 响应：{} → {}", api_of(head),
-                     source_.text(head.from), source_.text(head.to));
-        std::string state = parcel.is_dropped           ? pad_.say("lost here", "在此丢失")
-                            : parcel.view->held_by >= 0 ? pad_.say("held", "被扣留")
-                                                        : pad_.say("in flight", "传输中");
+        std::string name = pad_.say(parcel.is_request() ? msg("{} request from {} to {}")
+                                                        : msg("{} response from {} to {}"),
+                                    api_of(head), source_.text(head.from), source_.text(head.to));
+        std::string state = parcel.is_dropped           ? pad_.say("lost here")
+                            : parcel.view->held_by >= 0 ? pad_.say("held")
+                                                        : pad_.say("in flight");
         if (const Cargo* cargo = parcel.cargo) {
             name += fmt::format(" ({})", words_of(parcel));
-            state += pad_.say(", records: {}", "，{} 条消息", cargo->count);
-            if (cargo->attempt > 1) state += pad_.say(", try {}", "，第 {} 次", cargo->attempt);
+            state += pad_.say(", records: {}", cargo->count);
+            if (cargo->attempt > 1) state += pad_.say(", try {}", cargo->attempt);
         }
         entities_[head.message] =
             pad_.sketch.begin(EntityKind::message, fmt::format("message:{}", head.message.value),
@@ -258,10 +257,10 @@ private:
     /// Once for each way, because its parcels are close together.
     void draw_tag(const Parcel& parcel, Rect rect) {
         std::string tag;
-        if (parcel.has_records() && parcel.cargo->attempt > 1) tag = pad_.say("retry", "重试");
-        if (parcel.view->held_by >= 0) tag = pad_.say("held", "被扣留");
-        if (parcel.is_blocked) tag = pad_.say("blocked", "受阻");
-        if (parcel.is_dropped) tag = pad_.say("dropped", "被丢弃");
+        if (parcel.has_records() && parcel.cargo->attempt > 1) tag = pad_.say("retry");
+        if (parcel.view->held_by >= 0) tag = pad_.say("held");
+        if (parcel.is_blocked) tag = pad_.say("blocked");
+        if (parcel.is_dropped) tag = pad_.say("dropped");
         const std::pair way(parcel.message().from, parcel.message().to);
         if (tag.empty() || tagged_.contains(way)) return;
         const auto place = pad_.free_place(

@@ -13,23 +13,20 @@ namespace {
 using Handover = GroupRebalance::Handover;
 
 std::string listed(const std::vector<std::string>& names, const Source& source) {
-    if (names.size() > 2)
-        return source.say("{} and {} others", "{} 和另外 {} 个", names.front(), names.size() - 1);
-    return names.size() == 2 ? source.say("{} and {}", "{} 和 {}", names[0], names[1])
-                             : names.at(0);
+    if (names.size() > 2) return source.say("{} and {} others", names.front(), names.size() - 1);
+    return names.size() == 2 ? source.say("{} and {}", names[0], names[1]) : names.at(0);
 }
 
 std::string cause_of(const trace::GroupRebalancing& start, const Source& source) {
     const std::string client = source.text(start.client);
     switch (start.why) {
-        case trace::Rebalance::joined: return source.say("{} joined", "{} 加入", client);
-        case trace::Rebalance::left: return source.say("{} left", "{} 离开", client);
-        case trace::Rebalance::subscription:
-            return source.say("{} rejoined", "{} 重新加入", client);
-        case trace::Rebalance::topics: return source.say("the topics changed", "主题发生变化");
+        case trace::Rebalance::joined: return source.say("{} joined", client);
+        case trace::Rebalance::left: return source.say("{} left", client);
+        case trace::Rebalance::subscription: return source.say("{} rejoined", client);
+        case trace::Rebalance::topics: return source.say("the topics changed");
         case trace::Rebalance::unstored: break;
     }
-    return source.say("the assignment was not stored", "分配结果未能保存");
+    return source.say("the assignment was not stored");
 }
 
 /// Nothing if the partition has kept its owner since the event `began`.
@@ -127,7 +124,7 @@ std::optional<GroupRebalance> latest_rebalance(const Source& source) {
         std::optional<GroupRebalance> one = rebalance_of(source, reader);
         if (!one || one->is_first || (latest && rank(*one) <= rank(*latest))) continue;
         if (source.cast.readers.size() > 1)
-            one->cause = source.say("group {}: {}", "消费者组 {}：{}", reader.name, one->cause);
+            one->cause = source.say("group {}: {}", reader.name, one->cause);
         latest = std::move(one);
     }
     return latest;
@@ -141,26 +138,23 @@ const Handover* GroupRebalance::of(trace::Partition partition) const {
 std::string GroupRebalance::role_of(const std::string& member, const Source& source) const {
     if (is_over) return {};
     if (std::ranges::count(awaited, member) > 0)
-        return awaits_revocation ? source.say("has to revoke", "须撤销分区")
-                                 : source.say("has to rejoin", "须重新加入");
+        return awaits_revocation ? source.say("has to revoke") : source.say("has to rejoin");
     const bool waits = std::ranges::count(waiting, member) > 0 ||
                        std::ranges::any_of(handovers, [&](const Handover& one) {
                            return one.to == member && one.stage != Handover::Stage::done;
                        });
-    return waits ? source.say("waiting", "等待中") : "";
+    return waits ? source.say("waiting") : "";
 }
 
 std::string GroupRebalance::headline(const Source& source) const {
-    if (is_over) return source.say("Rebalance done ({}).", "再均衡完成（{}）。", cause);
+    if (is_over) return source.say("Rebalance done ({}).", cause);
     if (awaited.empty())
-        return source.say("Rebalance ({}): the members wait for their assignments.",
-                          "再均衡（{}）：成员在等待分配结果。", cause);
+        return source.say("Rebalance ({}): the members wait for their assignments.", cause);
     const std::string who =
-        waiting.empty() ? source.say("the coordinator", "协调者") : listed(waiting, source);
-    return source.say(
-        "Rebalance ({0}): {1} {3} for {2} to {4}.", "再均衡（{0}）：{1} 在等待 {2} {4}。", cause,
-        who, listed(awaited, source), waiting.size() > 1 ? "wait" : "waits",
-        awaits_revocation ? source.say("revoke", "撤销分区") : source.say("rejoin", "重新加入"));
+        waiting.empty() ? source.say("the coordinator") : listed(waiting, source);
+    return source.say("Rebalance ({0}): {1} {3} for {2} to {4}.", cause, who,
+                      listed(awaited, source), waiting.size() > 1 ? "wait" : "waits",
+                      awaits_revocation ? source.say("revoke") : source.say("rejoin"));
 }
 
 std::string GroupRebalance::detail(const Source& source) const {
@@ -176,19 +170,19 @@ std::string GroupRebalance::detail(const Source& source) const {
     std::string text;
     if (!moves.empty()) {
         const Handover& first = *moves.front();
-        text = first.from.empty() ? fmt::format("{} → {}", source.text(first.partition), first.to)
-                                  : source.say("{}: {} → {}", "{}：{} → {}",
-                                               source.text(first.partition), first.from, first.to);
-        text += moves.size() > 1 ? source.say(", and {} more. ", "，另有 {} 个。", moves.size() - 1)
-                                 : source.say(". ", "。");
+        text = first.from.empty()
+                   ? fmt::format("{} → {}", source.text(first.partition), first.to)
+                   : source.say("{}: {} → {}", source.text(first.partition), first.from, first.to);
+        text +=
+            moves.size() > 1 ? source.say(", and {} more. ", moves.size() - 1) : source.say(". ");
     } else if (is_over) {
-        text = source.say("No partition moved. ", "没有分区被迁移。");
+        text = source.say("No partition moved. ");
     }
     if (paused == 0)
-        return text + (is_over ? source.say("None was paused.", "没有分区暂停。")
-                               : source.say("No partition is paused now.", "现在没有分区暂停。"));
-    return text + source.say("{0} partition{1} {2} paused for {3}{4}.", "{0} 个分区暂停了 {4}。",
-                             paused, paused == 1 ? "" : "s",
+        return text + (is_over ? source.say("None was paused.")
+                               : source.say("No partition is paused now."));
+    return text + source.say("{0} partition{1} {2} paused for {3}{4}.", paused,
+                             paused == 1 ? "" : "s",
                              is_over ? (paused == 1 ? "was" : "were")
                                      : (paused == 1 ? "has been" : "have been"),
                              paused == 1 ? "" : "up to ", duration_text(longest));

@@ -61,16 +61,15 @@ void RecordedSource::cast_nodes(const scene::Look& look) {
         if (!client.consumer) continue;
         const std::string reader = reader_name(client);
         if (std::ranges::count(cast.readers, reader, &Cast::Reader::name) == 0)
-            cast.readers.push_back(
-                {reader,
-                 client.consumer->group().empty() ? ""
-                 : client.consumer->is_share
-                     ? say("Share group {}", "共享组 {}", core::printable(reader))
-                     : say("Group {}", "消费者组 {}", core::printable(reader)),
-                 fmt::format("group:{}@{}", reader, client.id),
-                 {},
-                 false,
-                 client.consumer->is_share});
+            cast.readers.push_back({reader,
+                                    client.consumer->group().empty() ? ""
+                                    : client.consumer->is_share
+                                        ? say("Share group {}", core::printable(reader))
+                                        : say("Group {}", core::printable(reader)),
+                                    fmt::format("group:{}@{}", reader, client.id),
+                                    {},
+                                    false,
+                                    client.consumer->is_share});
         std::ranges::find(cast.readers, reader, &Cast::Reader::name)->members.push_back(client.id);
     }
 }
@@ -157,14 +156,14 @@ std::string RecordedSource::record_name(RecordId record, std::string_view holder
 
 std::string RecordedSource::condition(std::string_view id) const {
     const NodeView* known = node(id);
-    if (known == nullptr) return say("not started", "尚未启动");
-    if (known->gave_up) return say("gave up", "已自行停止");
+    if (known == nullptr) return say("not started");
+    if (known->gave_up) return say("gave up");
     if (known->state == ProcessState::crashed)
-        return known->power_lost ? say("no power", "断电") : say("crashed", "宕机");
-    if (known->state == ProcessState::stopped) return say("stopped", "已停止");
-    if (known->state == ProcessState::paused) return say("paused", "暂停");
-    if (is_isolated(id)) return say("isolated", "被隔离");
-    return known->registered && known->fenced ? say("fenced", "被屏蔽") : "";
+        return known->power_lost ? say("no power") : say("crashed");
+    if (known->state == ProcessState::stopped) return say("stopped");
+    if (known->state == ProcessState::paused) return say("paused");
+    if (is_isolated(id)) return say("isolated");
+    return known->registered && known->fenced ? say("fenced") : "";
 }
 
 std::string RecordedSource::description(std::string_view id) const {
@@ -172,28 +171,26 @@ std::string RecordedSource::description(std::string_view id) const {
     std::string words = condition(id);
     if (known == nullptr) return words;
     if (known->state != ProcessState::up)
-        return say("{} at {}", "{}，于 {}", words, scene::clock_text(known->since));
-    if (words.empty()) words = say("up", "运行中");
+        return say("{} at {}", words, scene::clock_text(known->since));
+    if (words.empty()) words = say("up");
     if (const ProducerView* own = producer(id))
-        words += say(", sent {}, acked {}, retries {}", "，已发送 {}，已确认 {}，重试 {}",
-                     own->sent, own->acked, own->retries);
+        words += say(", sent {}, acked {}, retries {}", own->sent, own->acked, own->retries);
     // A narrow broker has no room to say so.
     if (std::ranges::any_of(view.parked(), [&](const ParkedView& one) {
             return one.client == known->name && one.api == core::ApiKey::offset_commit;
         }))
-        words += say(", waits for its commit", "，等待提交");
+        words += say(", waits for its commit");
     const GroupView* own = scene::membership_of(moment_, id).group;
     for (int listed = 0; const ConsumedView& read : view.consumed()) {
         if (read.node != known->name || !read.position || listed++ >= 8) continue;
         const core::Offset position = read.position.value_or(core::Offset{0});
-        words +=
-            say(", position {} in {}", "，{1} 的位置 {0}", position.value, text(read.partition));
+        words += say(", position {} in {}", position.value, text(read.partition));
         const GroupPartitionView* owned = own != nullptr ? own->partition(read.partition) : nullptr;
         if (owned == nullptr) continue;
         if (scene::commits_now(moment_, *owned, position))
-            words += say(" (commit in flight)", "（提交在途中）");
+            words += say(" (commit in flight)");
         else if (!owned->committed)
-            words += say(" (no offset committed)", "（尚未提交偏移量）");
+            words += say(" (no offset committed)");
     }
     return words;
 }

@@ -27,11 +27,11 @@ void ReplicaCell::draw() {
     const auto moving = pad_.frame_part(cell_, sprite_id(source_.text(row_.partition)));
     if (!board_.has_cards) return draw_bar();
     if (const Rect first = card_at(0); !source_.is_live) {
-        pad_.begin(
-            EntityKind::replica, "replica:" + id_, {cell_.x, first.y, cell_.width, first.height},
-            source_.text(row_.partition) + " @ " + name_,
-            pad_.say("{}, log end offset {}, high watermark {}", "{}，日志末端偏移量 {}，高水位 {}",
-                     role(1000), replica_.log_end.value, replica_.hw.value));
+        pad_.begin(EntityKind::replica, "replica:" + id_,
+                   {cell_.x, first.y, cell_.width, first.height},
+                   source_.text(row_.partition) + " @ " + name_,
+                   pad_.say("{}, log end offset {}, high watermark {}", role(1000),
+                            replica_.log_end.value, replica_.hw.value));
         pad_.sketch.end();
     }
     draw_role();
@@ -61,19 +61,16 @@ std::string ReplicaCell::role(double width) const {
     const auto either = [&](std::string full, std::string brief) {
         return text_width(full, pad_.quiet()) <= width ? std::move(full) : std::move(brief);
     };
-    if (replica_.offline) return pad_.say("offline", "离线");
+    if (replica_.offline) return pad_.say("offline");
     if (standing() == Standing::leader)
-        return pad_.shows(Layer::epochs) ? either(pad_.say("Leader, epoch {}", "Leader，epoch {}",
-                                                           row_.state->epoch.value),
-                                                  "Leader")
-                                         : "Leader";
-    if (is_elected()) return either(pad_.say("Leader, for now", "暂时还是 Leader"), "Leader");
+        return pad_.shows(Layer::epochs)
+                   ? either(pad_.say("Leader, epoch {}", row_.state->epoch.value), "Leader")
+                   : "Leader";
+    if (is_elected()) return either(pad_.say("Leader, for now"), "Leader");
     if (replica_.role == ReplicaRole::leader)
-        return either(pad_.say("Deposed leader", "已被取代的 Leader"),
-                      pad_.say("Deposed", "已被取代"));
-    if (is_in_isr())
-        return either(pad_.say("Follower, in the ISR", "Follower，在 ISR 中"), "Follower");
-    return either(pad_.say("Out of the ISR", "不在 ISR 中"), pad_.say("Not in ISR", "不在 ISR 中"));
+        return either(pad_.say("Deposed leader"), pad_.say("Deposed"));
+    if (is_in_isr()) return either(pad_.say("Follower, in the ISR"), "Follower");
+    return either(pad_.say("Out of the ISR"), pad_.say("Not in ISR"));
 }
 
 /// Its length is that of the log, so a follower that lags has a shorter bar than its leader.
@@ -180,15 +177,15 @@ void ReplicaCell::draw_absence(std::size_t place) {
             ? !was_cut
             : slot.offset >= replica_.log_start && replica_.log.holds(slot.offset))
         return;
-    const std::string why = was_cut                            ? pad_.say("truncated", "已截断")
-                            : slot.offset < replica_.log_start ? pad_.say("deleted", "已删除")
-                                                               : pad_.say("compacted", "已压实");
+    const std::string why = was_cut                            ? pad_.say("truncated")
+                            : slot.offset < replica_.log_start ? pad_.say("deleted")
+                                                               : pad_.say("compacted");
     const Rect card = card_at(place);
     if (is_main() || was_cut) note(place, why, pad_.quiet());
     const auto moving = pad_.token_part(card, sprite_id("absent", slot.offset.value));
     if (!source_.is_live)
         pad_.begin(EntityKind::mark, fmt::format("mark:deleted:{}#{}", id_, slot.offset.value),
-                   card, pad_.say("offset {}", "偏移量 {}", slot.offset.value), why);
+                   card, pad_.say("offset {}", slot.offset.value), why);
     scene::draw_card(
         pad_.sketch, card, "",
         {scene::transparent, {pad_.theme.link, 1.2, scene::Dash::dotted}, pad_.theme.quiet});
@@ -204,12 +201,10 @@ void ReplicaCell::draw_ghost(const Harm& lost, std::size_t place) {
                .entity = fmt::format("mark:lost:{}/{}:{}", source_.text(lost.record.client),
                                      lost.record.number.value, id_),
                .place = fmt::format("{}#{}", name_, place),
-               .state = pad_.say("lost, partition {}", "丢失，分区 {}", row_.partition.index),
+               .state = pad_.say("lost, partition {}", row_.partition.index),
                .sign = HarmSign::lost,
                .serial = lost.offset.value});
-    note(place,
-         lost.offset.value < 0 ? pad_.say("never written", "从未写入")
-                               : pad_.say("acked, but lost", "已确认，但丢失"),
+    note(place, lost.offset.value < 0 ? pad_.say("never written") : pad_.say("acked, but lost"),
          pad_.harmful());
 }
 
@@ -235,7 +230,7 @@ std::string ReplicaCell::detail_of(RecordId record, const LogBatch& batch,
     }
     if (const auto input = source_.input_of(record);
         input && source_.label(*input) != source_.label(record))
-        return pad_.say("for {}", "对应{}", source_.label(*input));
+        return pad_.say("for {}", source_.label(*input));
     return {};
 }
 
@@ -251,15 +246,13 @@ void ReplicaCell::draw_record(RecordId record, const LogBatch& batch, std::size_
               .node = name_,
               .entity = fmt::format("record:{}#{}", id_, slot.offset.value),
               .place = fmt::format("{}#{}", name_, place),
-              .state = pad_.say("partition {}, offset {}, on {}", "分区 {}，偏移量 {}，在 {} 上",
-                                row_.partition.index, slot.offset.value, name_),
+              .state = pad_.say("partition {}, offset {}, on {}", row_.partition.index,
+                                slot.offset.value, name_),
               .detail = detail_of(record, batch, slot.offset),
               .serial = slot.offset.value};
     if (slot.ghost != nullptr || is_at_risk(slot)) {
         card.is_ringed = slot.ghost == nullptr && !source_.emphasis.has_subject;
-        note(place,
-             source_.is_live ? pad_.say("not replicated", "未复制")
-                             : pad_.say("not on the leader", "Leader 上没有"),
+        note(place, source_.is_live ? pad_.say("not replicated") : pad_.say("not on the leader"),
              pad_.bold(14));
     }
     const auto harm = std::ranges::find_if(row_.harms, [&](const Harm* one) {
@@ -267,7 +260,7 @@ void ReplicaCell::draw_record(RecordId record, const LogBatch& batch, std::size_
     });
     if (harm != row_.harms.end() && slot.ghost == nullptr && is_main()) {
         card.sign = sign_of(**harm);
-        card.state = pad_.say("{}, {}", "{}，{}", pad_.harm_word(sign_of(**harm)), card.state);
+        card.state = pad_.say("{}, {}", pad_.harm_word(sign_of(**harm)), card.state);
         for (std::size_t i = 0;
              i < place && (*harm)->is_duplicate() && !pad_.shows(Layer::transactions); ++i)
             if (slots_[i].ghost == nullptr && slots_[i].offset == (*harm)->other_offset)
@@ -283,28 +276,25 @@ void ReplicaCell::draw_record(RecordId record, const LogBatch& batch, std::size_
 void ReplicaCell::draw_oddities(Card& card, const LogBatch& batch, std::size_t place) {
     const Slot& slot = slots_[place];
     const auto mark = [&](const std::string& words, bool is_harm) {
-        card.state += pad_.say(", {}", "，{}", words);
+        card.state += pad_.say(", {}", words);
         note(place, words, is_harm ? pad_.harmful() : pad_.bold(14));
         if (is_harm) card.style = pad_.harmed_style();
     };
     if (const LogTransaction* own = replica_.log.transaction_of(batch);
         own != nullptr && !own->is_committed) {
-        card.state += own->marker ? pad_.say(", aborted", "，已中止")
-                                  : pad_.say(", in an open transaction", "，所在事务尚未结束");
+        card.state += own->marker ? pad_.say(", aborted") : pad_.say(", in an open transaction");
         card.style = own->marker ? scene::idle_card(pad_.theme) : pad_.waiting_style();
     }
-    if (replica_.log.is_damaged(slot.offset))
-        mark(pad_.say("corrupted on disk", "在磁盘上已损坏"), false);
+    if (replica_.log.is_damaged(slot.offset)) mark(pad_.say("corrupted on disk"), false);
     const History& history = source_.history;
     if (const auto stray = history.strays.find({row_.partition, batch.base, batch.epoch});
         stray != history.strays.end())
-        mark(pad_.say("sent to {}", "本是发往 {}", source_.text(stray->second)), true);
+        mark(pad_.say("sent to {}", source_.text(stray->second)), true);
     if (is_main()) {
-        if (source_.is_tombstone(card.record))
-            note(place, pad_.say("tombstone", "墓碑消息"), pad_.bold(14));
+        if (source_.is_tombstone(card.record)) note(place, pad_.say("tombstone"), pad_.bold(14));
         if (history.deduplicated.value_or(row_.partition, source_.now(), core::Offset{-1}) ==
             slot.offset)
-            mark(pad_.say("deduplicated", "已去重"), false);
+            mark(pad_.say("deduplicated"), false);
     } else if (const LogBatch* other = batch_at(*row_.main, slot.offset);
                other != nullptr && row_.main->role == ReplicaRole::leader &&
                source_.record_in(row_.partition, *other, slot.offset) != card.record) {
@@ -312,8 +302,7 @@ void ReplicaCell::draw_oddities(Card& card, const LogBatch& batch, std::size_t p
         const bool stays =
             standing() == Standing::in_sync && slot.offset < std::min(replica_.hw, row_.main->hw);
         if (stays) notes_.clear();
-        if (stays || slot.ghost == nullptr)
-            mark(pad_.say("differs from the leader", "与 Leader 不一致"), stays);
+        if (stays || slot.ghost == nullptr) mark(pad_.say("differs from the leader"), stays);
     }
 }
 
@@ -336,11 +325,10 @@ void ReplicaCell::draw_notes(LabelLine& line) {
 void ReplicaCell::draw_offsets() {
     if ((!is_main() && !own_slots_) || !board_.has_offsets(cell_)) return;
     if (!source_.is_live)
-        pad_.begin(
-            EntityKind::mark, "mark:offsets:" + id_, board_.offset_line(cell_),
-            pad_.say("offsets", "偏移量"),
-            pad_.say("log start offset {}, log end offset {}", "日志起始偏移量 {}，末端偏移量 {}",
-                     replica_.log_start.value, replica_.log_end.value));
+        pad_.begin(EntityKind::mark, "mark:offsets:" + id_, board_.offset_line(cell_),
+                   pad_.say("offsets"),
+                   pad_.say("log start offset {}, log end offset {}", replica_.log_start.value,
+                            replica_.log_end.value));
     for (std::size_t i = 0; i < slots_.size(); ++i) {
         const Slot& slot = slots_[i];
         if (slot.ghost != nullptr || slot.offset >= replica_.log_end) continue;
@@ -360,10 +348,10 @@ void ReplicaCell::draw_lag() {
         std::ranges::any_of(slots_, [&](const Slot& slot) { return batch_in(slot) != nullptr; }))
         return;
     const std::int64_t last = replica_.log_end.value - 1;
-    pad_.write({cell_.x, card_at(0).y, cell_.width, board_.card.height},
-               {pad_.say("has offsets up to {}", "只有到 {} 的偏移量", last),
-                pad_.say("up to {}", "只到 {}", last)},
-               pad_.quiet());
+    pad_.write(
+        {cell_.x, card_at(0).y, cell_.width, board_.card.height},
+        {pad_.say("has offsets up to {}", last), pad_.say(msg("an offset", "up to {}"), last)},
+        pad_.quiet());
 }
 
 }  // namespace brokerscope::sim::stage

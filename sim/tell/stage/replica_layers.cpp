@@ -61,11 +61,10 @@ void ReplicaCell::draw_high_watermark() {
     const auto x = before(replica_.hw);
     const Rect card = card_at(0);
     const TextStyle style = leads ? pad_.bold(14) : pad_.quiet();
-    const std::string words = pad_.say("High watermark {}", "高水位 {}", replica_.hw.value);
+    const std::string words = pad_.say("High watermark {}", replica_.hw.value);
     if (x && !source_.is_live)
-        pad_.begin(
-            EntityKind::mark, "mark:hw:" + id_, {*x - 2, card.y - 6, 4, card.height + 8}, words,
-            pad_.say("consumers can read the records before it", "消费者可以读取它之前的消息"));
+        pad_.begin(EntityKind::mark, "mark:hw:" + id_, {*x - 2, card.y - 6, 4, card.height + 8},
+                   words, pad_.say("consumers can read the records before it"));
     if (const double top = card.y - 6; x) {
         const auto moving = pad_.frame_part({*x, top, 1, 1}, sprite_id("high watermark"));
         pad_.sketch.line({*x, top}, {*x, card.bottom() + 2}, {style.colour, leads ? 2 : 1.2});
@@ -85,8 +84,7 @@ void ReplicaCell::draw_last_stable_offset() {
         pad_.sketch.box(bar, 2, {pad_.theme.attention}, {pad_.theme.ink, 1});
     }
     flag(stable,
-         {pad_.say("Last stable offset {}", "最后稳定偏移量 {}", stable.value),
-          fmt::format("LSO {}", stable.value)},
+         {pad_.say("Last stable offset {}", stable.value), fmt::format("LSO {}", stable.value)},
          pad_.theme.attention_tint, pad_.theme.ink);
 }
 
@@ -102,31 +100,30 @@ void ReplicaCell::draw_readers() {
         if (reader->is_share) {
             if (const auto start = source_.committed(*reader, row_.partition);
                 start && pad_.shows(Layer::watermarks))
-                flag(*start, {who + pad_.say("Start offset {}", "起始偏移量 {}", start->value)},
-                     pad_.theme.panel, pad_.theme.good);
+                flag(*start, {who + pad_.say("Start offset {}", start->value)}, pad_.theme.panel,
+                     pad_.theme.good);
             continue;
         }
         if (const auto offset = source_.committed(*reader, row_.partition);
             offset && pad_.shows(Layer::watermarks))
             flag(*offset,
-                 {who + pad_.say("Committed offset {}", "已提交偏移量 {}", offset->value),
-                  who + pad_.say("Committed {}", "已提交 {}", offset->value)},
+                 {who + pad_.say("Committed offset {}", offset->value),
+                  who + pad_.say("Committed {}", offset->value)},
                  pad_.member_style(reader->members.front()).fill, pad_.theme.good);
         if (pad_.shows(Layer::watermarks) && !marks_.empty() && !board_.is_level &&
             reader->members.size() > 1 && !source_.committed(*reader, row_.partition))
-            label(marks_.back(), cell_.x, {who + pad_.say("No offset committed", "尚未提交偏移量")},
-                  pad_.quiet());
+            label(marks_.back(), cell_.x, {who + pad_.say("No offset committed")}, pad_.quiet());
         for (const ConsumedView& read : source_.view.consumed())
             if (const core::Offset position = read.position.value_or(core::Offset{-1});
                 pad_.shows(Layer::positions) && read.partition == row_.partition &&
                 position.value >= 0 &&
                 std::ranges::count(reader->members, source_.text(read.node)) > 0)
-                flag(position, {who + pad_.say("Position {}", "位置 {}", position.value)},
-                     pad_.theme.panel, pad_.theme.consumer);
+                flag(position, {who + pad_.say("Position {}", position.value)}, pad_.theme.panel,
+                     pad_.theme.consumer);
     }
     if (pad_.shows(Layer::positions) && pad_.shows(Layer::leaders))
         label(captions_, before(replica_.log_end).value_or(cell_.right()) + 60,
-              {pad_.say("Log end offset {}", "日志末端偏移量 {}", replica_.log_end.value),
+              {pad_.say("Log end offset {}", replica_.log_end.value),
                fmt::format("LEO {}", replica_.log_end.value)},
               pad_.plain());
 }
@@ -141,8 +138,7 @@ void ReplicaCell::draw_batches() {
                          left.height + 7};
         const auto moving = pad_.frame_part(frame, sprite_id("batch", batch->base.value));
         pad_.sketch.box(frame, 4, {pad_.theme.out_of_sync});
-        if (is_main())
-            note(first, pad_.say("batch of {}", "{} 条一批", batch->count), pad_.bold(14));
+        if (is_main()) note(first, pad_.say("batch of {}", batch->count), pad_.bold(14));
     }
 }
 
@@ -158,9 +154,9 @@ void ReplicaCell::draw_transactions() {
         if (own == nullptr) continue;
         const Rect left = card_at(first);
         Rect band{left.x - 1.5, left.y - 3, card_at(end - 1).right() - left.x + 3, left.height + 6};
-        const std::string word = own->is_committed ? pad_.say("committed", "已提交")
-                                 : own->marker     ? pad_.say("aborted", "已中止")
-                                                   : pad_.say("open", "未结束");
+        const std::string word = own->is_committed ? pad_.say("committed")
+                                 : own->marker     ? pad_.say("aborted")
+                                                   : pad_.say("open");
         const double width = std::min(text_width(word, pad_.plain()) + 1, band.width);
         const auto title = text_width(word, pad_.plain(12)) <= width
                                ? captions_.claim(band.centre().x - width / 2, width, 3)
@@ -180,10 +176,9 @@ void ReplicaCell::draw_marker(const LogBatch& batch, Rect card) {
     const LogTransaction* own = replica_.log.transaction_of(batch);
     const bool commits = own != nullptr && own->is_committed;
     const Colour color = commits ? pad_.theme.good : pad_.theme.quiet;
-    const std::string word = commits ? pad_.say("commit", "提交") : pad_.say("abort", "中止");
+    const std::string word = commits ? pad_.say("commit") : pad_.say("abort");
     pad_.begin(EntityKind::record, fmt::format("record:{}#{}", id_, batch.base.value), card,
-               pad_.say("{} marker @ {}", "{}标记 @ {}", word, name_),
-               pad_.say("offset {}", "偏移量 {}", batch.base.value));
+               pad_.say("{} marker @ {}", word, name_), pad_.say("offset {}", batch.base.value));
     pad_.sketch.box(card, 6, {pad_.theme.panel}, {color, 1.5});
     const bool has_word = card.width >= 44 && card.height >= Pad::two_lines;
     scene::draw_icon(pad_.sketch, commits ? Icon::tick : Icon::close,
@@ -202,7 +197,7 @@ void ReplicaCell::draw_synced() {
         pad_.sketch.line({card.x - 2, card.bottom() + 3}, {card.right() + 2, card.bottom() + 3},
                          is_synced ? scene::Pen{pad_.theme.ink, 3.5}
                                    : scene::Pen{pad_.theme.edge, 2, scene::Dash::dotted});
-        note(i, is_synced ? pad_.say("on disk", "已落盘") : pad_.say("not fsynced", "未落盘"),
+        note(i, is_synced ? pad_.say("on disk") : pad_.say("not fsynced"),
              is_synced ? pad_.bold(14) : pad_.quiet());
     }
 }

@@ -23,7 +23,7 @@ struct ScoreTerm {
 ScoreTerm term_of(const Marks& pad, const Scores& scores, Score score) {
     ScoreTerm term{std::string(score_ids[std::to_underlying(score)]), fmt::to_string(scores[score]),
                    score == Score::processed && !scores.has_readers
-                       ? pad.say("written", "已写入")
+                       ? pad.say("written")
                        : std::string(title_of(score).in(pad.language))};
     if (score > Score::sent && score <= Score::skipped)
         term.before = score == Score::processed ? "=" : "+";
@@ -109,12 +109,17 @@ double draw_terms(Marks& pad, Rect area, const std::vector<ScoreTerm>& terms) {
 
 }  // namespace
 
-Bilingual title_of(Score score) {
-    static constexpr Bilingual titles[] = {{"sent", "已发送"},       {"processed", "已处理"},
-                                           {"waiting", "等待中"},    {"failed", "失败"},
-                                           {"lost", "丢失"},         {"removed", "已删除"},
-                                           {"skipped", "已跳过"},    {"duplicated", "重复"},
-                                           {"out of order", "乱序"}, {"acked", "已确认"}};
+Translatable title_of(Score score) {
+    static constexpr Translatable titles[] = {msg("sent"),
+                                              msg("processed"),
+                                              msg("waiting"),
+                                              msg("failed"),
+                                              msg("lost"),
+                                              msg("removed"),
+                                              msg("a total", "skipped"),
+                                              msg("duplicated"),
+                                              msg("out of order"),
+                                              msg("acked")};
     static_assert(std::size(titles) == score_ids.size());
     return titles[std::to_underlying(score)];
 }
@@ -152,8 +157,7 @@ double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
         while (terms.size() > 1 && is_too_wide()) terms.pop_back();
     }
     if (exceeds_picture && terms.front().id == "sent") {
-        const std::string name =
-            std::exchange(terms.front().name, pad.say("sent, all topics", "已发送（所有主题）"));
+        const std::string name = std::exchange(terms.front().name, pad.say("sent, all topics"));
         if (is_too_wide()) terms.front().name = name;
     }
     return draw_terms(pad, area, terms);
@@ -161,8 +165,8 @@ double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
 
 void draw_program_score(Marks& pad, Rect area, const ProgramAccount& account) {
     std::vector<ScoreTerm> terms{
-        {"sent", fmt::to_string(account.total()), pad.say("in", "输入")},
-        {"processed", fmt::to_string(account.once), pad.say("stored once", "保存一次"), {}, "="}};
+        {"sent", fmt::to_string(account.total()), pad.say("in")},
+        {"processed", fmt::to_string(account.once), pad.say("stored once"), {}, "="}};
     const auto add = [&](Score score, std::int64_t count) {
         Scores scores;
         scores[score] = count;

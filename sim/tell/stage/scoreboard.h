@@ -13,7 +13,7 @@ namespace brokerscope::sim::stage {
 
 inline constexpr double scoreboard_height = 56;
 
-Bilingual title_of(Score score);
+Translatable title_of(Score score);
 
 /// In a low `rect`, its number and its name share a line.
 void draw_score(Marks& pad, Rect rect, const Scores& scores, Score score);

@@ -77,14 +77,12 @@ std::vector<trace::Partition> Source::partitions() const {
 
 std::string Source::describe(const PartitionView& state) const {
     const auto leader = std::ranges::find(view.nodes(), state.leader, &NodeView::broker);
-    if (state.leader == core::no_broker || leader == view.nodes().end())
-        return say("No leader.", "没有 Leader。");
+    if (state.leader == core::no_broker || leader == view.nodes().end()) return say("No leader.");
     const std::set<std::int32_t> isr(state.isr.view().begin(), state.isr.view().end());
-    std::string words = say("Leader: {}. ISR: {}.", "Leader：{}。ISR：{}。", text(leader->name),
-                            fmt::format("{}", fmt::join(isr, ", ")));
+    std::string words =
+        say("Leader: {}. ISR: {}.", text(leader->name), fmt::format("{}", fmt::join(isr, ", ")));
     if (const ReplicaView* log = view.log_of(state.partition))
-        words += say(" Log end offset {}, high watermark {}.", "日志末端偏移量 {}，高水位 {}。",
-                     log->log_end.value, log->hw.value);
+        words += say(" Log end offset {}, high watermark {}.", log->log_end.value, log->hw.value);
     return words;
 }
 

@@ -4,7 +4,7 @@
 
 #include "sim/judge/view/harm.h"
 #include "sim/judge/view/history.h"
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 #include "sim/tell/scene/barriers.h"
 #include "sim/tell/scene/disk_signs.h"
 #include "sim/tell/stage/options.h"
@@ -66,11 +66,6 @@ public:
     Source(const Source&) = delete;
     Source& operator=(const Source&) = delete;
 
-    template <class... Values>
-    std::string say(std::string_view en, std::string_view zh, const Values&... values) const {
-        return Speech(language).format({en, zh}, fmt::make_format_args(values...));
-    }
-
     virtual std::optional<RecordId> record_in(trace::Partition partition, const LogBatch& batch,
                                               core::Offset offset) const = 0;
     /// The record from which a consumer made this one.
@@ -126,6 +121,7 @@ public:
     const ClusterView& view;
     const History& history;
     std::string_view language;
+    Speech say{language};
     core::Instant time;
     core::Duration linger;           ///< how long a dropped message stays in the picture
     std::vector<const Harm*> harms;  ///< that hold now, in the order in which they happened

@@ -83,14 +83,14 @@ private:
     }
 
     void draw_input(Rect panel) {
-        draw_panel(panel, pad_.say("Input", "输入"), account_.partition);
+        draw_panel(panel, pad_.say("Input"), account_.partition);
         double line = -1;
         for (std::size_t place = first_; place < first_ + count_; ++place) {
             const ProgramAccount::Record& one = account_.records[place];
             const Rect card = card_at(panel, place);
             if (place == account_.harmed) scene::draw_attention(pad_.sketch, card, pad_.theme);
             pad_.sketch.begin(EntityKind::mark, fmt::format("mark:input:{}", place), card, one.name,
-                              pad_.say("offset {}", "偏移量 {}", one.offset));
+                              pad_.say("offset {}", one.offset));
             draw_record(card, one.name, scene::leader_card(pad_.theme));
             pad_.sketch.text({card.x, card.bottom() + 6, card.width, 18},
                              fmt::to_string(one.offset), pad_.quiet(13, Align::centre));
@@ -103,13 +103,12 @@ private:
             count_ > 0 && state_.committed > account_.records[first_ + count_ - 1].offset + 1;
         if (is_beyond) line = panel.right();
         const std::string text =
-            pad_.say("Committed offset {}", "已提交偏移量 {}", state_.committed) +
-            (is_beyond ? " →" : "");
+            pad_.say("Committed offset {}", state_.committed) + (is_beyond ? " →" : "");
         const double width = pad_.pill_width(text);
         const Rect pill{std::clamp(line - width / 2, panel.x + 4, panel.right() - width - 4),
                         panel.bottom() - 14, width, 24};
         pad_.sketch.begin(EntityKind::mark, "mark:committed", pill, text,
-                          pad_.say("a restart begins here", "重启后从这里开始"));
+                          pad_.say("a restart begins here"));
         if (!is_beyond)
             pad_.sketch.line({line, panel.y + 40}, {line, pill.y}, {pad_.theme.good, 2.5});
         pad_.pill(pill, text, pad_.theme.members.front(), {pad_.theme.good, 1.5});
@@ -117,7 +116,7 @@ private:
     }
 
     void draw_program(Rect rect) {
-        const std::string down = state_.is_down ? pad_.say("not running", "未运行") : "";
+        const std::string down = state_.is_down ? pad_.say("not running") : "";
         pad_.sketch.begin(EntityKind::mark, "mark:program", rect, account_.program,
                           down + " " + state_.latest);
         pad_.sketch.box(rect, 12, {state_.is_down ? pad_.theme.frame : pad_.theme.panel},
@@ -135,16 +134,16 @@ private:
             draw_record(card, one.name,
                         is_gone ? scene::ghost_card(pad_.theme) : scene::follower_card(pad_.theme));
             pad_.write({card.right() + 12, card.y, line.right() - card.right() - 12, card.height},
-                       {state_.fetches > 1 ? pad_.say("fetched again", "再次拉取")
-                        : is_gone          ? pad_.say("fetched, not stored", "已拉取，未保存")
-                                           : pad_.say("fetched", "已拉取")},
+                       {state_.fetches > 1 ? pad_.say("fetched again")
+                        : is_gone          ? pad_.say("fetched, not stored")
+                                           : pad_.say("fetched")},
                        is_gone || state_.fetches > 1 ? pad_.harmful() : pad_.quiet());
         }
         pad_.sketch.end();
     }
 
     void draw_result(Rect panel) {
-        draw_panel(panel, pad_.say("Result at the end", "最终结果"), account_.result);
+        draw_panel(panel, pad_.say("Result at the end"), account_.result);
         if (count_ == 0)
             pad_.paragraph({panel.x + margin, panel.y + 46, panel.width - 2 * margin, 40},
                            account_.headline, pad_.harmful());
@@ -152,7 +151,7 @@ private:
             const ProgramAccount::Record& one = account_.records[place];
             const Rect card = card_at(panel, place);
             pad_.sketch.begin(EntityKind::mark, fmt::format("mark:result:{}", place), card,
-                              one.name, pad_.say("copies: {}", "份数：{}", one.copies));
+                              one.name, pad_.say("copies: {}", one.copies));
             draw_record(card, one.name,
                         one.copies == 0 ? scene::ghost_card(pad_.theme)
                                         : scene::member_card(pad_.theme, 0));
@@ -182,7 +181,7 @@ scene::DrawList draw_tested_program(const ProgramAccount& account, core::Instant
                          .ground = look.theme.ground};
     Marks pad(list, look.theme, look.language);
     const Rect area{24, 8, list.size.width - 48, list.size.height - 16};
-    const Button cluster{"cluster", pad.say("Show the cluster", "显示集群")};
+    const Button cluster{"cluster", pad.say("Show the cluster")};
     const double button = pad.width_of(cluster);
     if (has_controls) pad.button({area.x, area.y + 12, button, 32}, cluster);
     draw_program_score(pad, {area.x + button + 12, area.y, area.width - button - 12, 0}, account);

@@ -1,5 +1,6 @@
 #include "sim/tell/stage/tools.h"
 
+#include "sim/language/speech.h"
 #include "sim/tell/stage/marks.h"
 
 #include <fmt/format.h>
@@ -15,15 +16,10 @@ std::optional<Tool> tool_named(std::string_view id) {
     return static_cast<Tool>(found - tool_ids.begin());
 }
 
-Bilingual title_of(Tool tool) {
-    static constexpr Bilingual titles[] = {{"Crash", "宕机"},
-                                           {"Power off", "断电"},
-                                           {"Isolate", "隔离"},
-                                           {"Pause node", "暂停节点"},
-                                           {"Restart", "重启"},
-                                           {"Drop request", "丢弃请求"},
-                                           {"Drop response", "丢弃响应"},
-                                           {"Other action", "其他操作"}};
+Translatable title_of(Tool tool) {
+    static constexpr Translatable titles[] = {
+        msg("Crash"),   msg("Power off"),    msg("Isolate"),       msg("Pause node"),
+        msg("Restart"), msg("Drop request"), msg("Drop response"), msg("Other action")};
     static_assert(std::size(titles) == tool_ids.size());
     return titles[std::to_underlying(tool)];
 }
@@ -38,15 +34,11 @@ Button button_of(Tool tool, std::optional<Tool> chosen, std::string_view languag
 }
 
 std::string hint_of(Tool tool, std::string_view language) {
-    const Bilingual hint =
-        tool == Tool::restart
-            ? Bilingual{"Click a node to end its fault, or to restart it cleanly.",
-                        "点击一个节点，结束它的故障或正常重启它。"}
-        : tool == Tool::other ? Bilingual{"Click a target to list its actions. Esc cancels.",
-                                          "点击目标可列出它的操作。按 Esc 取消。"}
-                              : Bilingual{"{}: click an outlined node. Esc cancels.",
-                                          "{}：点击带框的节点。按 Esc 取消。"};
-    return fmt::format(fmt::runtime(hint.in(language)), title_of(tool).in(language));
+    const Translatable hint =
+        tool == Tool::restart ? msg("Click a node to end its fault, or to restart it cleanly.")
+        : tool == Tool::other ? msg("Click a target to list its actions. Esc cancels.")
+                              : msg("{}: click an outlined node. Esc cancels.");
+    return Speech(language)(hint, title_of(tool).in(language));
 }
 
 }  // namespace brokerscope::sim::stage

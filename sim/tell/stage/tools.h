@@ -1,7 +1,7 @@
 #pragma once
 // The faults above every stage. The user picks one, and then clicks its target.
 
-#include "sim/tell/scene/bilingual.h"
+#include "sim/language/catalog.h"
 
 #include <array>
 #include <cstdint>
@@ -31,7 +31,7 @@ inline constexpr std::array first_tools{Tool::crash, Tool::power_loss, Tool::iso
                                         Tool::drop_response, Tool::restart};
 
 std::optional<Tool> tool_named(std::string_view id);
-Bilingual title_of(Tool tool);
+Translatable title_of(Tool tool);
 Button button_of(Tool tool, std::optional<Tool> chosen, std::string_view language);
 /// What to do next, once it is chosen.
 std::string hint_of(Tool tool, std::string_view language);

@@ -14,33 +14,32 @@ constexpr double bar_button = 34;
 constexpr double bar_gap = 6;
 
 std::vector<Button> leading_buttons(const Marks& pad, const Transport& transport) {
-    const Button play{.id = "play",
-                      .icon = transport.is_playing ? Icon::pause : Icon::play,
-                      .look = Button::Look::dark,
-                      .name = transport.is_playing
-                                  ? pad.say("Stop the clock (Space)", "停住时钟（空格）")
-                                  : pad.say("Play (Space)", "播放（空格）")};
+    const Button play{
+        .id = "play",
+        .icon = transport.is_playing ? Icon::pause : Icon::play,
+        .look = Button::Look::dark,
+        .name = transport.is_playing ? pad.say("Stop the clock (Space)") : pad.say("Play (Space)")};
     if (!transport.has_steps) return {play};
     return {{.id = "back",
              .icon = Icon::step_back,
-             .name = pad.say("Step back (←)", "后退一步（←）"),
+             .name = pad.say("Step back (←)"),
              .is_enabled = !transport.is_at_start},
             play,
             {.id = "forward",
              .icon = Icon::step_forward,
-             .name = pad.say("Step forward (→)", "前进一步（→）"),
+             .name = pad.say("Step forward (→)"),
              .is_enabled = !transport.is_at_end}};
 }
 
 std::vector<Button> trailing_buttons(const Marks& pad, const Transport& transport) {
     std::vector<Button> buttons;
-    if (transport.can_undo) buttons.push_back({"undo", pad.say("Undo", "撤销")});
+    if (transport.can_undo) buttons.push_back({"undo", pad.say("Undo")});
     const std::string_view sign = transport.clock == Transport::Clock::skipping ? " ▶▶"
                                   : transport.clock == Transport::Clock::slow   ? " ×⅓"
                                                                                 : "";
-    buttons.push_back({"speed", transport.speed > 0 ? pad.say("Speed {:.2g}×{}", "速度 {:.2g}×{}",
-                                                              transport.speed, sign)
-                                                    : pad.say("Fast-forward", "快进")});
+    buttons.push_back({"speed", transport.speed > 0
+                                    ? pad.say("Speed {:.2g}×{}", transport.speed, sign)
+                                    : pad.say("Fast-forward")});
     buttons.insert(buttons.end(), transport.more.begin(), transport.more.end());
     return buttons;
 }
@@ -48,9 +47,9 @@ std::vector<Button> trailing_buttons(const Marks& pad, const Transport& transpor
 std::string clock_words(const Marks& pad, const Transport& transport) {
     if (transport.speed == 0) return {};
     switch (transport.clock) {
-        case Transport::Clock::skipping: return pad.say("skipping", "正在跳过");
-        case Transport::Clock::slow: return pad.say("slow motion", "慢动作");
-        case Transport::Clock::real: return pad.say("real time", "真实时间");
+        case Transport::Clock::skipping: return pad.say("skipping");
+        case Transport::Clock::slow: return pad.say("slow motion");
+        case Transport::Clock::real: return pad.say("real time");
         case Transport::Clock::ordinary: break;
     }
     return {};

@@ -103,12 +103,10 @@ TEST(Displays, are_as_large_as_the_windows_pictures) {
     }
 }
 
-TEST(Clipping, every_command_has_words_in_both_languages) {
+TEST(Clipping, every_command_has_a_name) {
     ScriptedWindow it;
-    for (const gui::Command& command : it.window.commands().all()) {
-        EXPECT_FALSE(command.name.en.empty()) << qPrintable(command.id);
-        EXPECT_FALSE(command.name.zh.empty()) << qPrintable(command.id);
-    }
+    for (const gui::Command& command : it.window.commands().all())
+        EXPECT_FALSE(command.name.english.empty()) << qPrintable(command.id);
 }
 
 TEST(Clipping, every_control_has_a_name_for_a_screen_reader) {

@@ -1,5 +1,6 @@
 #include "sim/teach/lesson/challenge/exploration.h"
 
+#include "sim/language/speech.h"
 #include "sim/platform/crew.h"
 #include "sim/run/run.h"
 #include "sim/scenario/writer.h"
@@ -207,12 +208,10 @@ void try_settings(const Lesson& lesson, const Try& challenge, Exploration& found
 /// `crash a node (billing-2) at 14 s`
 std::string words_of(const ActDone& act, std::string_view language) {
     if (act.word == "set") return act.target;
-    const bool zh = language == "zh";
+    const Speech say(language);
     std::string words = act_words(act.word, language);
-    if (!act.target.empty())
-        words += fmt::format(fmt::runtime(zh ? "（{}）" : " ({})"), act.target);
-    return words + fmt::format(fmt::runtime(zh ? "，在 {}" : " at {}"),
-                               time_words(act.at - core::Instant{0}));
+    if (!act.target.empty()) words += say(" ({})", act.target);
+    return words + say(msg("a moment", " at {}"), time_words(act.at - core::Instant{0}));
 }
 
 }  // namespace
@@ -234,22 +233,19 @@ Exploration explore(const Lesson& lesson, const Try& challenge, const Recording&
 }
 
 std::string sentence_of(const Exploration& exploration, std::string_view language) {
-    const bool zh = language == "zh";
+    const Speech say(language);
     if (exploration.counterexample != nullptr) {
         std::string acts;
         for (const ActDone& act : exploration.done) {
-            if (!acts.empty()) acts += zh ? "；" : "; ";
+            if (!acts.empty()) acts += say("; ");
             acts += words_of(act, language);
         }
-        return fmt::format(fmt::runtime(zh ? "做得到：{}。" : "It can be done: {}."), acts);
+        return say("It can be done: {}.", acts);
     }
     if (exploration.complete)
-        return zh ? fmt::format("做不到：{} 种操作方式全部试过。", exploration.runs)
-                  : fmt::format("Not possible: all {} options were tried.", exploration.runs);
-    return zh ? fmt::format("试了 {} 次（共约 {} 种），没有找到办法。", exploration.runs,
-                            exploration.planned)
-              : fmt::format("No solution found in {} runs (out of about {}).", exploration.runs,
-                            exploration.planned);
+        return say("Not possible: all {} options were tried.", exploration.runs);
+    return say("No solution found in {} runs (out of about {}).", exploration.runs,
+               exploration.planned);
 }
 
 }  // namespace brokerscope::sim::lesson

@@ -1,8 +1,8 @@
 #include "sim/teach/lesson/model/challenge_words.h"
 
+#include "sim/language/speech.h"
 #include "sim/scenario/check_table.h"
 #include "sim/tell/report/figure_words.h"
-#include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/disk_plan.h"
 
 #include <fmt/format.h>
@@ -13,55 +13,46 @@ namespace brokerscope::sim::lesson {
 
 namespace {
 
-using scene::Bilingual;
 using Relation = scenario::Comparison::Relation;
 using Unit = scenario::Comparison::Unit;
 
-constexpr std::pair<std::string_view, Bilingual> act_names[] = {
-    {"lose", {"lose a message", "丢失一个报文"}},
-    {"delay", {"delay a message", "延迟一个报文"}},
-    {"hold", {"hold a message", "扣住一个报文"}},
-    {"answer", {"respond with an error", "用错误回复"}},
-    {"cut", {"cut a link", "切断一条连接"}},
-    {"one-way", {"cut a link in one direction", "切断一个方向"}},
-    {"isolate", {"isolate a node", "断开一个节点的网络"}},
-    {"slow", {"slow down a link", "减慢一条连接"}},
-    {"crash", {"crash a node", "让一个节点宕机"}},
-    {"power-loss", {"cut power", "断电"}},
-    {"pause", {"pause a node", "暂停一个节点"}},
-    {"disk.flush", {"flush a disk", "刷盘"}},
-    {"start", {"start a node", "启动一个节点"}},
-    {"shutdown", {"shut down a node", "正常关闭一个节点"}},
-    {"elect", {"elect a leader", "选举 Leader"}},
-    {"set", {"change a setting", "更改一项配置"}}};
+constexpr std::pair<std::string_view, Translatable> act_names[] = {
+    {"lose", msg("lose a message")},    {"delay", msg("delay a message")},
+    {"hold", msg("hold a message")},    {"answer", msg("respond with an error")},
+    {"cut", msg("cut a link")},         {"one-way", msg("cut a link in one direction")},
+    {"isolate", msg("isolate a node")}, {"slow", msg("slow down a link")},
+    {"crash", msg("crash a node")},     {"power-loss", msg("cut power")},
+    {"pause", msg("pause a node")},     {"disk.flush", msg("flush a disk")},
+    {"start", msg("start a node")},     {"shutdown", msg("shut down a node")},
+    {"elect", msg("elect a leader")},   {"set", msg("change a setting")}};
 
 /// `{}` is an effect, or a partition.
-constexpr std::pair<std::string_view, Bilingual> goal_names[] = {
-    {"sent", {"Sent", "已发送"}},
-    {"acked", {"Acknowledged", "已确认"}},
-    {"failed", {"Failed and reported to the application", "失败并已告知发送方"}},
-    {"polled", {"Consumed", "已读取"}},
-    {"processed", {"Processed", "已处理"}},
-    {"rebalances", {"Rebalances", "重平衡次数"}},
-    {"elections", {"Leader elections", "Leader 选举次数"}},
-    {check_name(Check::lost_acked), {"Acknowledged but lost", "确认后却丢失"}},
-    {check_name(Check::lost_delivery), {"Never consumed", "从未读到"}},
-    {check_name(Check::lost_effect), {"Marked done without a side effect", "记为完成却没有生效"}},
-    {"lost-effect charge", {"Customers never charged", "从未扣款的顾客"}},
-    {"lost-effect {}", {"Marked done without “{}”", "记为完成却没有“{}”"}},
-    {check_name(Check::lost_unheard), {"Dropped without notice", "放弃且无人知晓"}},
-    {check_name(Check::dup_log), {"Duplicates in the log", "日志中多出的份数"}},
-    {check_name(Check::dup_effect), {"Duplicate side effects", "多余的生效次数"}},
-    {"dup-effect charge", {"Duplicate charges", "多扣款的次数"}},
-    {"dup-effect {}", {"Duplicate “{}” side effects", "多出的“{}”次数"}},
-    {check_name(Check::order_log), {"Swapped pairs in the log", "日志中顺序颠倒的对数"}},
-    {check_name(Check::order_key), {"Swapped pairs with the same key", "同一个键顺序颠倒的对数"}},
-    {check_name(Check::order_global), {"Swapped pairs overall", "全体中顺序颠倒的对数"}},
-    {check_name(Check::ghost_effect), {"Partially completed orders", "只做了一半的订单"}},
-    {check_name(Check::aborted_read), {"Aborted records that were read", "读到的已中止消息"}},
-    {"requests.fetch", {"Fetch requests", "Fetch 请求数"}},
-    {"produce.latency.max", {"Longest wait for a response", "等待响应最久"}},
-    {"unavailable {}", {"Time without writes to {}", "{} 无法写入的时长"}},
+constexpr std::pair<std::string_view, Translatable> goal_names[] = {
+    {"sent", msg("Sent")},
+    {"acked", msg("Acknowledged")},
+    {"failed", msg("Failed and reported to the application")},
+    {"polled", msg("Consumed")},
+    {"processed", msg("Processed")},
+    {"rebalances", msg("Rebalances")},
+    {"elections", msg("Leader elections")},
+    {check_name(Check::lost_acked), msg("Acknowledged but lost")},
+    {check_name(Check::lost_delivery), msg("Never consumed")},
+    {check_name(Check::lost_effect), msg("Marked done without a side effect")},
+    {"lost-effect charge", msg("Customers never charged")},
+    {"lost-effect {}", msg("Marked done without “{}”")},
+    {check_name(Check::lost_unheard), msg("Dropped without notice")},
+    {check_name(Check::dup_log), msg("Duplicates in the log")},
+    {check_name(Check::dup_effect), msg("Duplicate side effects")},
+    {"dup-effect charge", msg("Duplicate charges")},
+    {"dup-effect {}", msg("Duplicate “{}” side effects")},
+    {check_name(Check::order_log), msg("Swapped pairs in the log")},
+    {check_name(Check::order_key), msg("Swapped pairs with the same key")},
+    {check_name(Check::order_global), msg("Swapped pairs overall")},
+    {check_name(Check::ghost_effect), msg("Partially completed orders")},
+    {check_name(Check::aborted_read), msg("Aborted records that were read")},
+    {"requests.fetch", msg("Fetch requests")},
+    {"produce.latency.max", msg("Longest wait for a response")},
+    {"unavailable {}", msg("Time without writes to {}")},
 };
 
 std::string name_of(const std::string& name, std::string_view language) {
@@ -72,7 +63,7 @@ std::string name_of(const std::string& name, std::string_view language) {
     const std::string general = scope.empty() ? name : name.substr(0, end) + " {}";
     for (const std::string& wanted : {name, general})
         for (const auto& [goal, words] : goal_names)
-            if (goal == wanted) return fmt::format(fmt::runtime(words.in(language)), scope);
+            if (goal == wanted) return Speech(language)(words, scope);
     std::string figure = figure_words(name, language);
     if (figure.front() >= 'a' && figure.front() <= 'z')
         figure.front() = static_cast<char>(figure.front() - 'a' + 'A');
@@ -87,18 +78,18 @@ std::string amount(std::int64_t value, Unit unit) {
 
 std::string wanted_words(const scenario::Comparison& wanted, std::string_view language) {
     if (wanted.value == 0 && wanted.relation != Relation::more)
-        return std::string(Bilingual{"none", "没有"}.in(language));
-    const auto relation = [&]() -> Bilingual {
+        return std::string(msg("in a goal", "none").in(language));
+    const auto relation = [&]() -> Translatable {
         switch (wanted.relation) {
-            case Relation::equal: return {"{}", "{}"};
-            case Relation::less: return {"less than {}", "少于 {}"};
-            case Relation::at_most: return {"at most {}", "最多 {}"};
-            case Relation::more: return {"more than {}", "多于 {}"};
-            case Relation::at_least: return {"at least {}", "至少 {}"};
+            case Relation::equal: return msg("{}");
+            case Relation::less: return msg("less than {}");
+            case Relation::at_most: return msg("at most {}");
+            case Relation::more: return msg("more than {}");
+            case Relation::at_least: return msg("at least {}");
         }
         UNREACHABLE("a relation that is none");
     }();
-    return fmt::format(fmt::runtime(relation.in(language)), amount(wanted.value, wanted.unit));
+    return Speech(language)(relation, amount(wanted.value, wanted.unit));
 }
 
 }  // namespace
@@ -122,31 +113,30 @@ std::string time_words(core::Duration duration) {
 }
 
 std::string goal_words(const Finding& finding, std::string_view language) {
-    const Bilingual plain{"{}: {}", "{}：{}"};
-    const Bilingual missed{"{}: {}{}; goal: {}", "{}：{}{}；目标：{}"};
+    const Translatable plain = msg("{}: {}");
+    const Translatable missed = msg("{}: {}{}; goal: {}");
     const std::string name = name_of(finding.name, language);
     const std::string found = amount(finding.found, finding.wanted.unit);
-    if (finding.holds) return fmt::format(fmt::runtime(plain.in(language)), name, found);
-    const Bilingual in_vain{", unchanged by your action", "，和没操作时一样"};
-    return fmt::format(fmt::runtime(missed.in(language)), name, found,
-                       finding.untouched == finding.found ? in_vain.in(language) : "",
-                       wanted_words(finding.wanted, language));
+    if (finding.holds) return Speech(language)(plain, name, found);
+    const Translatable in_vain = msg(", unchanged by your action");
+    return Speech(language)(missed, name, found,
+                            finding.untouched == finding.found ? in_vain.in(language) : "",
+                            wanted_words(finding.wanted, language));
 }
 
 std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language,
-                          const Bilingual& form) {
-    const Bilingual part{"{} ({})", "{}（{}）"};
+                          const Translatable& form) {
+    const Translatable part = msg("{} ({})");
     std::string parts;
     for (const Finding& finding : goal) {
-        if (!parts.empty()) parts += Bilingual{", ", "，"}.in(language);
+        if (!parts.empty()) parts += msg("between clauses", ", ").in(language);
         std::string name = name_of(finding.name, language);
         const bool is_capitalized = name.size() > 1 && name[0] >= 'A' && name[0] <= 'Z' &&
-                                    name[1] >= 'a' && language != "zh";
+                                    name[1] >= 'a' && language == "en";
         if (is_capitalized) name[0] = static_cast<char>(name[0] - 'A' + 'a');
-        parts += fmt::format(fmt::runtime(part.in(language)), name,
-                             wanted_words(finding.wanted, language));
+        parts += Speech(language)(part, name, wanted_words(finding.wanted, language));
     }
-    return fmt::format(fmt::runtime(form.in(language)), parts);
+    return Speech(language)(form, parts);
 }
 
 std::string act_words(std::string_view act, std::string_view language) {

@@ -4,8 +4,8 @@
 // "Longest wait for an answer: 1.95 s, wanted: at least 1 s".
 
 #include "core/base/time.h"
+#include "sim/language/catalog.h"
 #include "sim/teach/lesson/model/prepared_lesson.h"
-#include "sim/tell/scene/bilingual.h"
 
 #include <string>
 #include <string_view>
@@ -18,7 +18,7 @@ std::string time_words(core::Duration duration);
 std::string goal_words(const Finding& finding, std::string_view language);
 /// A whole goal, before anything was tried: "Goal: duplicate charges (at least 1)."
 std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language,
-                          const scene::Bilingual& form = {"Goal: {}.", "目标：{}。"});
+                          const Translatable& form = msg("Goal: {}."));
 /// A word of an action in the scenario format: `lose` is "lose a message".
 std::string act_words(std::string_view act, std::string_view language);
 

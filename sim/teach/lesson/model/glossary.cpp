@@ -1,8 +1,10 @@
 #include "sim/teach/lesson/model/glossary.h"
 
+#include "sim/language/catalog.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/shaped_value.h"
 #include "sim/scenario/validate.h"
+#include "sim/teach/lesson/model/lesson.h"
 
 #include <fmt/format.h>
 
@@ -14,15 +16,31 @@ namespace {
 
 using namespace scenario;
 
-constexpr Key term_keys[] = {
-    {"term", &id_shape, {}, "the term ID", true},
-    {"en", &words_shape, {}, "the English name", true},
-    {"zh_term", &words_shape, {}, "the Chinese name", true},
-    {"en_text", &words_shape, {}, "a one-sentence definition in English", true},
-    {"zh_text", &words_shape, {}, "a one-sentence definition in Chinese", true},
+struct LanguageKeys {
+    std::string_view language;
+    std::string name;
+    std::string definition;
 };
-const Shape term_shape{.what = "a term", .keys = term_keys};
-const Shape terms_shape{.what = "a list of terms", .item = &term_shape};
+
+std::vector<LanguageKeys> keys_of_languages() {
+    std::vector<LanguageKeys> all;
+    for (const std::string_view language : languages())
+        all.push_back({language, language == "en" ? "en" : fmt::format("{}_term", language),
+                       fmt::format("{}_text", language)});
+    return all;
+}
+
+/// They point into `by_language`.
+std::vector<Key> keys_of_a_term(const std::vector<LanguageKeys>& by_language) {
+    std::vector<Key> keys{{"term", &id_shape, {}, "the term ID", true}};
+    for (const LanguageKeys& one : by_language) {
+        const bool is_required = std::ranges::count(course_languages, one.language) > 0;
+        keys.push_back({one.name, &words_shape, {}, "the name", is_required});
+        keys.push_back(
+            {one.definition, &words_shape, {}, "a one-sentence definition", is_required});
+    }
+    return keys;
+}
 
 }  // namespace
 
@@ -49,14 +67,23 @@ std::string Glossary::did_you_mean(std::string_view word) const {
 
 std::expected<Glossary, Diagnostics> load_glossary(std::string_view text, std::string_view file) {
     Diagnostics diagnostics({std::string(file)});
+    const std::vector<LanguageKeys> by_language = keys_of_languages();
+    const std::vector<Key> term_keys = keys_of_a_term(by_language);
+    const Shape term_shape{.what = "a term", .keys = term_keys};
+    const Shape terms_shape{.what = "a list of terms", .item = &term_shape};
     Glossary glossary;
     const auto document = parse_document(text, 0, diagnostics);
     if (document) {
         validate(*document, terms_shape, diagnostics);
         for (const ShapedValue& item :
              ShapedValue(&*document, terms_shape, document->place).items()) {
-            Term term{item["term"].string(), item["en"].string(), item["zh_term"].string(),
-                      item["en_text"].string(), item["zh_text"].string()};
+            Term term{.id = item["term"].string()};
+            for (const LanguageKeys& keys : by_language) {
+                if (std::string name = item[keys.name].string(); !name.empty())
+                    term.names.by_language.emplace(keys.language, std::move(name));
+                if (std::string words = item[keys.definition].string(); !words.empty())
+                    term.definitions.by_language.emplace(keys.language, std::move(words));
+            }
             if (glossary.find(term.id) != nullptr)
                 diagnostics.add(item.place(), fmt::format("duplicate term \"{}\"", term.id));
             glossary.terms.push_back(std::move(term));

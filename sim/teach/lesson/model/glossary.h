@@ -1,5 +1,5 @@
 #pragma once
-// The words of the product, each with a name and a sentence in both languages, in the order in
+// The words of the product, each with a name and a sentence in each language, in the order in
 // which a learner meets them.
 
 #include "sim/scenario/diagnostics.h"
@@ -13,15 +13,11 @@ namespace brokerscope::sim::lesson {
 
 struct Term {
     std::string id;  ///< `high-watermark`, as [[id]] in texts
-    std::string name_en, name_zh;
-    std::string text_en, text_zh;
+    scenario::Text names;
+    scenario::Text definitions;
 
-    const std::string& name(std::string_view language) const {
-        return language == "zh" ? name_zh : name_en;
-    }
-    const std::string& text(std::string_view language) const {
-        return language == "zh" ? text_zh : text_en;
-    }
+    const std::string& name(std::string_view language) const { return names.in(language); }
+    const std::string& text(std::string_view language) const { return definitions.in(language); }
     /// Its name within a sentence: without what stands in brackets behind it.
     std::string_view short_name(std::string_view language) const;
 };
@@ -34,7 +30,7 @@ struct Glossary {
     std::string did_you_mean(std::string_view word) const;
 };
 
-/// A list of `{term, en, zh_term, en_text, zh_text}`.
+/// A list of `{term, en, en_text}`, with `zh_term`, `zh_text` and so on for the other languages.
 std::expected<Glossary, scenario::Diagnostics> load_glossary(std::string_view text,
                                                              std::string_view file);
 

@@ -121,8 +121,8 @@ private:
     Module own_module() const {
         Module own{
             .id = "own",
-            .title = {{{"en", "Your own lessons"}, {"zh", "自己的课"}}},
-            .question = {{{"en", "What do you teach?"}, {"zh", "你想教什么？"}}},
+            .title = translations("Your own lessons"),
+            .question = translations("What do you teach?"),
         };
         for (const std::string& id : loose_)
             (library_.find(id)->lab ? own.labs : own.lessons).push_back(id);

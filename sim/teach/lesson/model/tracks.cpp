@@ -68,7 +68,7 @@ private:
         std::erase_if(unknown_, [&](const Unknown& one) {
             const bool is_linked = std::ranges::count(caption, one.term->id, &Piece::term) > 0;
             const bool is_used =
-                is_linked || words.contains(one.words) || words.contains(one.term->name_zh);
+                is_linked || words.contains(one.words) || words.contains(one.term->name("zh"));
             if (is_used && !(is_linked && is_statement)) granted_.push_back(one.term->id);
             return is_used;
         });

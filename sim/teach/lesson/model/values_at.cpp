@@ -3,6 +3,7 @@
 
 #include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/group_lag.h"
+#include "sim/language/catalog.h"
 #include "sim/run/builder.h"
 #include "sim/teach/lesson/model/caption.h"
 #include "sim/teach/lesson/model/figure_value.h"
@@ -228,13 +229,11 @@ std::string text_at(const Value& value, const Cursor& here, std::string_view lan
     if (value.kind == Kind::leader) {
         const std::string leader = name_of_broker(decided->leader.value, cursor);
         if (!leader.empty()) return leader;
-        return language == "zh" ? "无" : "none";
+        return std::string(msg("none").in(language));
     }
     std::string members;
     for (const std::int32_t member : decided->isr.view())
-        members += (members.empty()    ? ""
-                    : language == "zh" ? "、"
-                                       : ", ") +
+        members += std::string(members.empty() ? "" : msg(", ").in(language)) +
                    name_of_broker(member, cursor);
     return members.empty() ? std::string(nothing) : members;
 }

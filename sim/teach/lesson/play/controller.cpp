@@ -196,8 +196,7 @@ bool LessonController::show_solution() {
                 if (player_.phase() != Phase::trying) return;
                 if (run == nullptr)
                     return host_.show_error(
-                        {{{"en", "The lesson's solution does not reach the goal in this run."},
-                          {"zh", "这一课的解法在本次运行中达不到目标。"}}});
+                        translations("The lesson's solution does not reach the goal in this run."));
                 branch_to_solution(run);
                 update();
             };

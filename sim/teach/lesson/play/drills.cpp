@@ -1,6 +1,7 @@
 #include "sim/teach/lesson/play/drills.h"
 
 #include "core/base/random.h"
+#include "sim/language/speech.h"
 
 #include <fmt/format.h>
 
@@ -19,31 +20,24 @@ namespace trace = core::trace;
 enum DrillKind : std::uint8_t { log_end, watermark, committed };
 
 struct Pattern {
-    std::string_view en, zh;  ///< `{0}`: the partition; `{1}`: the group
-    std::string_view why_en, why_zh;
+    Translatable question;  ///< `{0}`: the partition; `{1}`: the group
+    Translatable why;
 };
 constexpr std::array<Pattern, 3> patterns{{
-    {"The leader of {0} appends the next batch. What will its [[log-end-offset]] be?",
-     "{0} 的 Leader 收到下一个批次，此后它的[[log-end-offset]]是多少？",
-     "It is the offset of the next record: the last record's offset plus one.",
-     "下一条消息将得到的偏移量：比最后一条大一。"},
-    {"A follower fetches from the leader of {0}, which reveals how far it has replicated. What "
-     "will the leader's [[high-watermark]] be?",
-     "Follower 的拉取请求告诉 {0} 的 Leader 它复制到了哪里，此后 Leader "
-     "的[[high-watermark]]是多少？",
-     "Every in-sync replica has all the records below this offset.",
-     "所有同步副本都有的，到这里为止。"},
-    {"Group {1} commits an offset for {0}. What will its [[committed-offset]] be?",
-     "消费者组 {1} 为 {0} 提交，此后它[[committed-offset]]是多少？",
-     "It is where the group would resume after a restart: just after the last processed record.",
-     "重启后从这里继续：最后处理完的那条之后。"},
+    {msg("The leader of {0} appends the next batch. What will its [[log-end-offset]] be?"),
+     msg("It is the offset of the next record: the last record's offset plus one.")},
+    {msg("A follower fetches from the leader of {0}, which reveals how far it has replicated. What "
+         "will the leader's [[high-watermark]] be?"),
+     msg("Every in-sync replica has all the records below this offset.")},
+    {msg("Group {1} commits an offset for {0}. What will its [[committed-offset]] be?"),
+     msg("It is where the group would resume after a restart: just after the last processed "
+         "record.")},
 }};
 
-Text drill_text(std::string_view en, std::string_view zh, const std::string& partition,
-                std::string_view group) {
+Text drill_text(Translatable pattern, const std::string& partition, std::string_view group) {
     Text text;
-    for (const auto& [language, words] : {std::pair{"en", en}, std::pair{"zh", zh}})
-        if (auto caption = parse_caption(fmt::format(fmt::runtime(words), partition, group)))
+    for (const std::string_view language : languages())
+        if (auto caption = parse_caption(Speech(language)(pattern, partition, group)))
             text.by_language.emplace(language, std::move(*caption));
     return text;
 }
@@ -112,13 +106,13 @@ Drill drill_of(const Change& change, TraceReader& reader) {
         stored == nullptr ? std::string_view() : reader.names().text(stored->group);
     Drill drill;
     drill.step.what = Ask{{.kind = QuestionKind::number,
-                           .text = drill_text(pattern.en, pattern.zh, name, group),
+                           .text = drill_text(pattern.question, name, group),
                            .answers = {},
                            .number = {},
                            .within = 0,
                            .points = {},
                            .place = {}},
-                          drill_text(pattern.why_en, pattern.why_zh, name, group)};
+                          drill_text(pattern.why, name, group)};
     drill.step.focus = {partition};
     // From before the message came that changes it: it is seen arriving.
     drill.prepared.begin = before(reader, reader.lower_bound(event.cause));

@@ -1,5 +1,6 @@
 #include "sim/teach/lesson/play/marks.h"
 
+#include "sim/language/speech.h"
 #include "sim/tell/report/csv_field.h"
 
 #include "core/base/printable.h"
@@ -43,7 +44,7 @@ void Mark::count() {
 }
 
 std::string marks_table(const std::vector<Mark>& marks, std::string_view language) {
-    const bool is_chinese = language == "zh";
+    const Speech say(language);
     std::size_t widest = 4;
     for (const Mark& mark : marks) widest = std::max(widest, length_of(core::printable(mark.name)));
     const auto padded = [&](const std::string& raw_name) {
@@ -51,25 +52,17 @@ std::string marks_table(const std::vector<Mark>& marks, std::string_view languag
         return name + std::string(widest - std::min(widest, length_of(name)), ' ');
     };
     std::string table =
-        is_chinese ? padded("") + "  学完  答对      提示  挑战  看答案  实验\n"
-                   : padded("") + "  lessons  correct    hints  challenges  revealed  labs\n";
+        padded("") + say("  lessons  correct    hints  challenges  revealed  labs\n");
     for (const Mark& mark : marks) {
         if (!mark.is_graded) {
             table +=
-                padded(mark.name) + (mark.is_missing ? is_chinese ? "  未提交\n" : "  MISSING\n"
-                                     : is_chinese    ? "  未评分\n"
-                                                     : "  NOT GRADED\n");
+                padded(mark.name) + (mark.is_missing ? say("  MISSING\n") : say("  NOT GRADED\n"));
             continue;
         }
-        const std::string right = fmt::format("{} of {}", mark.right, mark.questions);
-        table += is_chinese
-                     ? fmt::format("{}  {:>4}  {:>3}/{:<3}  {:>4}  {:>4}  {:>6}", padded(mark.name),
-                                   mark.finished, mark.right, mark.questions, mark.hints,
-                                   mark.reached, mark.revealed)
-                     : fmt::format("{}  {:>7}  {:<9}  {:>5}  {:>10}  {:>8}", padded(mark.name),
-                                   mark.finished, right, mark.hints, mark.reached, mark.revealed);
-        table += fmt::format("  {}{}{}{}\n", mark.labs_passed(), is_chinese ? "/" : " of ",
-                             mark.labs.size(),
+        const std::string right = say("{} of {}", mark.right, mark.questions);
+        table += say("{}  {:>7}  {:<9}  {:>5}  {:>10}  {:>8}", padded(mark.name), mark.finished,
+                     right, mark.hints, mark.reached, mark.revealed);
+        table += fmt::format("  {}{}\n", say("{} of {}", mark.labs_passed(), mark.labs.size()),
                              mark.problem.empty() ? "" : "  " + core::printable(mark.problem));
     }
     return table;

@@ -1,6 +1,6 @@
 #include "sim/teach/lesson/play/merged_answers.h"
 
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/play/progress_file.h"
 #include "sim/teach/lesson/play/progress_json.h"
@@ -72,14 +72,13 @@ std::expected<Progress, std::string> with_saved_answers(Progress own, std::strin
     const Speech say(language);
     const auto saved = read_answers(text);
     if (!saved)
-        return std::unexpected(say.fill(
-            "This answer file is damaged, or from a later release. Save the answers again.",
-            "该答案文件已损坏，或来自更新的版本。请重新保存答案。"));
+        return std::unexpected(
+            say("This answer file is damaged, or from a later release. Save the answers again."));
     if (!own.student.empty() && !saved->student.empty() &&
         comparable_student_id(own.student) != comparable_student_id(saved->student))
-        return std::unexpected(say.fill(
-            "These answers have the student ID {}, but yours is {}. Change your ID first.",
-            "这些答案的学号是 {}，而你的学号是 {}。请先更改学号。", saved->student, own.student));
+        return std::unexpected(
+            say("These answers have the student ID {}, but yours is {}. Change your ID first.",
+                saved->student, own.student));
     for (const auto field : {&Progress::name, &Progress::student, &Progress::track})
         if ((own.*field).empty()) own.*field = *saved.*field;
     for (const auto& [key, other] : saved->lessons) {

@@ -1,9 +1,9 @@
 #include "sim/teach/lesson/play/outcome.h"
 
 #include "sim/judge/view/record_at.h"
+#include "sim/language/speech.h"
 #include "sim/teach/actions/acts.h"
 #include "sim/teach/lesson/model/challenge_words.h"
-#include "sim/tell/scene/bilingual.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -23,9 +23,9 @@ public:
     std::vector<Line> of_answer(const Cursor& cursor) const {
         Line line;
         if (screen_.phase == Phase::going && screen_.number)
-            line = {say({"You answered {}.", "你答 {}。"}, *screen_.number)};
+            line = {verbatim(say_("You answered {}.", *screen_.number))};
         if (screen_.phase == Phase::going && !screen_.pointed.empty())
-            line = {say({"You chose {}.", "你点了 {}。"}, name_of(screen_.pointed, cursor))};
+            line = {verbatim(say_("You chose {}.", name_of(screen_.pointed, cursor)))};
         if (screen_.phase == Phase::told) line = judged_answer(cursor);
         std::vector<Line> lines;
         if (!line.empty()) lines.push_back(std::move(line));
@@ -40,15 +40,13 @@ public:
         std::vector<std::string> allowed;
         allowed.reserve(screen_.allowed.size() + 1);
         for (const std::string& act : screen_.allowed) allowed.push_back(act_words(act, language_));
-        if (!screen_.choices.empty())
-            allowed.emplace_back(
-                scene::Bilingual{"change a setting", "更改一项配置"}.in(language_));
-        std::vector<Line> lines{{say({"Allowed actions (at most {}): {}", "最多 {} 个操作：{}"},
-                                     screen_.acts_max, fmt::join(allowed, " · "))}};
+        if (!screen_.choices.empty()) allowed.emplace_back(msg("change a setting").in(language_));
+        std::vector<Line> lines{{verbatim(say_("Allowed actions (at most {}): {}", screen_.acts_max,
+                                               fmt::format("{}", fmt::join(allowed, " · "))))}};
         // A claim that was refuted: the solution is playing, or has played.
         const bool refuted = !screen_.explored.empty() && (screen_.being_judged || screen_.judged);
         if (refuted)
-            lines = {{toned(Tone::mistake, say({"✗ Not quite.", "✗ 不太对。"})),
+            lines = {{toned(Tone::mistake, verbatim(say_("✗ Not quite."))),
                       toned(Tone::strong, verbatim(screen_.explored))}};
         if (screen_.attempts == 0 && screen_.phase == Phase::trying && !screen_.being_judged &&
             !screen_.allowed.empty())
@@ -69,12 +67,6 @@ private:
 
     static Phrase verbatim(std::string_view text) { return {{{std::string(text), {}}}}; }
     static Phrase toned(Tone tone, Phrase phrase) { return {std::move(phrase.runs), tone}; }
-
-    template <class... Values>
-    Phrase say(const scene::Bilingual& words, Values&&... values) const {
-        return verbatim(
-            fmt::format(fmt::runtime(words.in(language_)), std::forward<Values>(values)...));
-    }
 
     /// `record:orders/0@broker-1#2` is `order 3`.
     std::string name_of(std::string_view entity, const Cursor& cursor) const {
@@ -98,10 +90,9 @@ private:
                 record_at(cursor.view.log_at({*topic, index}, *holder),
                           core::Offset{number(offset, std::int64_t{0})}, cursor.recording.index());
         }
-        if (!record)
-            return plain(say({"offset {1} on {0}", "{0} 上的偏移量 {1}"}, node, offset).runs);
+        if (!record) return plain(verbatim(say_("offset {1} on {0}", node, offset)).runs);
         if (!id.starts_with("orders/")) return to_string(*record, names);
-        return plain(say({"order {}", "订单 {}"}, record->number.value).runs);
+        return plain(verbatim(say_("order {}", record->number.value)).runs);
     }
 
     /// The correct number, or the things to point at; empty for a choice.
@@ -123,27 +114,26 @@ private:
         const std::string chosen =
             name_of(nodes ? node_under(screen_.pointed) : screen_.pointed, cursor);
         if (!screen_.right.value_or(false))
-            return say({"You chose {}. The correct answer is {}.", "你点了 {}，实际是 {}。"},
-                       chosen, right);
+            return verbatim(say_("You chose {}. The correct answer is {}.", chosen, right));
         if (screen_.right_points.size() > 1)
-            return say({"You chose {}. The correct answers are {}.", "你点了 {}，对的有 {}。"},
-                       chosen, right);
-        return say({"You chose {}.", "你点了 {}。"}, chosen);
+            return verbatim(say_("You chose {}. The correct answers are {}.", chosen, right));
+        return verbatim(say_("You chose {}.", chosen));
     }
 
     Line judged_answer(const Cursor& cursor) const {
         const std::string right = correct_answer(cursor);
         if (!screen_.right)
             return right.empty() ? Line{}
-                                 : Line{say({"The correct answer is {}.", "是 {}。"}, right)};
+                                 : Line{verbatim(say_("The correct answer is {}.", right))};
         Line line{*screen_.right
-                      ? toned(Tone::good, say({"✓ Correct.", "✓ 你说对了。"}))
-                      : toned(Tone::mistake, say({"✗ Not quite.", screen_.moved ? "✗ 结果并非如此。"
-                                                                                : "✗ 不太对。"}))};
+                      ? toned(Tone::good, verbatim(say_("✓ Correct.")))
+                      : toned(Tone::mistake,
+                              verbatim(say_(screen_.moved
+                                                ? msg("after the run has shown it", "✗ Not quite.")
+                                                : msg("✗ Not quite."))))};
         if (screen_.number && !right.empty())
-            line.push_back(
-                say({"You answered {}. The correct answer is {}.", "你答 {}，实际是 {}。"},
-                    *screen_.number, right));
+            line.push_back(verbatim(
+                say_("You answered {}. The correct answer is {}.", *screen_.number, right)));
         if (!screen_.pointed.empty() && !right.empty()) line.push_back(pointing(right, cursor));
         for (const AnswerRow& row : screen_.answers)
             if (!row.why.empty()) line.push_back({row.why});
@@ -153,20 +143,16 @@ private:
     void add_attempt(std::vector<Line>& lines, const Judged& judged) const {
         const auto add = [&](Phrase phrase) { lines.push_back({std::move(phrase)}); };
         // After a wrong "It cannot be done", the run is not the student's.
-        const scene::Bilingual reached =
-            screen_.explored.empty()
-                ? scene::Bilingual{"✓ Goal reached.", "✓ 达成目标。"}
-                : scene::Bilingual{"✓ This solution reaches the goal.", "✓ 这种解法达成了目标。"};
-        add(judged.reached ? toned(Tone::good, say(reached))
-                           : toned(Tone::mistake, say({"✗ Not yet.", "✗ 还没达成。"})));
+        const Translatable reached = screen_.explored.empty()
+                                         ? msg("✓ Goal reached.")
+                                         : msg("✓ This solution reaches the goal.");
+        add(judged.reached ? toned(Tone::good, verbatim(say_(reached)))
+                           : toned(Tone::mistake, verbatim(say_("✗ Not yet."))));
         if (judged.searched_runs > 0)
-            lines.back().push_back(say(
-                judged.goal_holds
-                    ? scene::Bilingual{"The fault search found nothing in {} runs.",
-                                       "故障搜索运行了 {} 次，没有发现问题。"}
-                    : scene::Bilingual{"The stage shows run {} of the fault search, which fails.",
-                                       "舞台上是故障搜索的第 {} 次运行，它出了问题。"},
-                judged.searched_runs));
+            lines.back().push_back(verbatim(say_(
+                judged.goal_holds ? msg("The fault search found nothing in {} runs.")
+                                  : msg("The stage shows run {} of the fault search, which fails."),
+                judged.searched_runs)));
         for (const Finding& finding : judged.goal)
             if (!finding.holds || !is_full_of_settings())
                 lines.push_back({finding.holds ? toned(Tone::good, verbatim("✓"))
@@ -174,26 +160,24 @@ private:
                                  verbatim(goal_words(finding, language_))});
         for (const ActUse& act : judged.acts) {
             if (act.vacuous)
-                add(say({"This action had no effect and does not count: {}.",
-                         "没有影响任何东西，不算数：{}。"},
-                        act_words(act.word, language_)));
+                add(verbatim(say_("This action had no effect and does not count: {}.",
+                                  act_words(act.word, language_))));
             if (!act.allowed)
-                add(say({"Not allowed here: {}.", "这里不允许：{}。"},
-                        act_words(act.word, language_)));
+                add(verbatim(say_("Not allowed here: {}.", act_words(act.word, language_))));
         }
         if (std::ranges::any_of(judged.acts, &ActUse::is_undone))
             add(judged.shown_at
-                    ? say({"The view stops before the fault ends.", "画面停在故障结束之前。"})
-                    : say({"All faults end when the run ends, so the view shows the "
-                           "recovered cluster.",
-                           "结束时一切都会恢复工作，画面显示的是那一刻。"}));
+                    ? verbatim(say_("The view stops before the fault ends."))
+                    : verbatim(say_("All faults end when the run ends, so the view shows the "
+                                    "recovered cluster.")));
         if (judged.used > judged.acts_max)
-            add(say({"Too many actions: you used {}, and the limit is {}.", "操作过多：{} / {}。"},
-                    judged.used, judged.acts_max));
+            add(verbatim(say_("Too many actions: you used {}, and the limit is {}.", judged.used,
+                              judged.acts_max)));
     }
 
     const Screen& screen_;
     std::string_view language_;
+    Speech say_{language_};
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 // What stands on the screen beside the pictures, in each phase.
 
+#include "sim/language/speech.h"
 #include "sim/teach/lesson/model/challenge_words.h"
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/model/figure_value.h"
@@ -9,7 +10,6 @@
 #include "sim/teach/lesson/play/subject.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/figure_words.h"
-#include "sim/tell/scene/bilingual.h"
 
 #include <fmt/format.h>
 
@@ -22,8 +22,7 @@ namespace {
 
 /// The lines of a lesson's table: the longer the bar, the more is lost without it.
 scene::FigureChart table_of(const PreparedStep& step, std::string_view language) {
-    const scene::Bilingual title{"How much slower or busier without each technique",
-                                 "关掉它，慢了多少倍，或忙了多少倍"};
+    const Translatable title = msg("How much slower or busier without each technique");
     scene::FigureChart table{.title = std::string(title.in(language)), .bars = {}};
     std::vector<std::string> measures;  // oldest first, so that each keeps its color
     for (const Figure& figure : std::views::reverse(step.figures)) {
@@ -50,29 +49,25 @@ scene::FigureChart gain_of(const Try& challenge, const Recording& before, const 
     const std::vector<Finding> was = hold_against(figures, before);
     const auto amiss = std::ranges::find(was, false, &Finding::holds);
     if (amiss == was.end()) return {};
-    const auto bar = [&](const scene::Bilingual& name, std::int64_t value) {
+    const auto bar = [&](const Translatable& name, std::int64_t value) {
         return scene::FigureBar{std::string(name.in(language)), figure_text(amiss->name, value),
                                 value};
     };
     const std::int64_t is = find_metric(after.report().metrics, amiss->name).value_or(0);
-    return {.title = figure_words(amiss->name, language),
-            .bars = {bar({"Before the change", "改之前"}, amiss->found),
-                     bar({"After the change", "改之后"}, is)}};
+    return {
+        .title = figure_words(amiss->name, language),
+        .bars = {bar(msg("Before the change"), amiss->found), bar(msg("After the change"), is)}};
 }
 
 /// Each symptom has two bars on a scale of its own: without the fault, and with it.
 scene::FigureChart symptoms_of(const PreparedStep& step, std::string_view language) {
-    const auto say = [&](const scene::Bilingual& words, const std::string& name) {
-        return fmt::format(fmt::runtime(words.in(language)), name);
-    };
-    scene::FigureChart chart{.title = say({"Symptoms", "症状"}, "")};
+    const Speech say(language);
+    scene::FigureChart chart{.title = say("Symptoms")};
     for (const Figure& figure : step.symptoms) {
         const FigureRow row = row_of(figure, language);
         const std::int64_t most = std::max<std::int64_t>({figure.first, figure.second, 1});
-        chart.bars.push_back(
-            {say({"{}, normally", "{}，正常时"}, row.name), row.first, figure.first * 100 / most});
-        chart.bars.push_back(
-            {say({"{}, now", "{}，现在"}, row.name), row.second, figure.second * 100 / most, 1});
+        chart.bars.push_back({say("{}, normally", row.name), row.first, figure.first * 100 / most});
+        chart.bars.push_back({say("{}, now", row.name), row.second, figure.second * 100 / most, 1});
     }
     return chart;
 }
@@ -239,7 +234,7 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
     if (const std::optional<Search>& search = attempt->search)
         screen.caption.push_back(
             {.text = goal_sentence(hold_against(search->expect, *prepared_->runs[now()->run]),
-                                   language, {" In the fault search: {}.", "在故障搜索中：{}。"})});
+                                   language, msg(" In the fault search: {}."))});
     // The result names what is missed, and needs the space.
     if (attempt->search && judged_seen_) screen.caption = runs(attempt->text);
     screen.allowed = attempt->allowed;
@@ -263,9 +258,8 @@ void LessonPlayer::fill_end(Screen& screen, const Cursor& cursor, const Glossary
     const auto runs = [&](const Text& text) { return runs_of(text, &cursor, glossary, language); };
     // A lab's takeaway and settings name its solution.
     if (lesson().lab && !records_.back().reached && !records_.back().right) {
-        screen.takeaway = {{language == "zh"
-                                ? "这个实验还没有完成。返回上一步可以再试。"
-                                : "You have not solved this lab yet. Go back to try again."}};
+        screen.takeaway = {{std::string(
+            msg("You have not solved this lab yet. Go back to try again.").in(language))}};
         return;
     }
     screen.takeaway = runs(lesson().takeaway);

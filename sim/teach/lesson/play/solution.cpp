@@ -1,9 +1,9 @@
 #include "sim/teach/lesson/play/solution.h"
 
+#include "sim/language/speech.h"
 #include "sim/teach/lesson/challenge/acts_done.h"
 #include "sim/teach/lesson/challenge/challenge.h"
 #include "sim/teach/lesson/model/challenge_words.h"
-#include "sim/tell/scene/bilingual.h"
 
 #include <fmt/format.h>
 
@@ -16,13 +16,12 @@ namespace {
 
 /// "Tried 412 of 1320 options: crash a node at 6.12 s"
 std::string words_so_far(const Exploration& so_far, std::string_view language) {
-    const scene::Bilingual tried{"Tried {} of {} options: {}", "已尝试 {} / {} 种：{}"};
-    const scene::Bilingual at{" at {}", "，{}"};
-    std::string text = fmt::format(fmt::runtime(tried.in(language)), so_far.runs, so_far.planned,
-                                   act_words(so_far.trying, language));
+    const Translatable tried = msg("Tried {} of {} options: {}");
+    const Translatable at = msg(" at {}");
+    std::string text =
+        Speech(language)(tried, so_far.runs, so_far.planned, act_words(so_far.trying, language));
     if (so_far.trying_at)
-        text += fmt::format(fmt::runtime(at.in(language)),
-                            time_words(*so_far.trying_at - core::Instant{0}));
+        text += Speech(language)(at, time_words(*so_far.trying_at - core::Instant{0}));
     return text;
 }
 

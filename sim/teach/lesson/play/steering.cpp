@@ -1,11 +1,11 @@
 #include "sim/teach/lesson/play/steering.h"
 
 #include "core/base/printable.h"
+#include "sim/language/catalog.h"
 #include "sim/scenario/differences.h"
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/play/setting_names.h"
 #include "sim/teach/lesson/play/solution.h"
-#include "sim/tell/scene/bilingual.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -98,10 +98,9 @@ std::string title_of_run(const LessonPlayer& player, bool second, std::string_vi
     const Target target = player.target();
     const std::string& variant = second ? target.variant_beside : target.variant;
     // A lesson that started with a variant has not shown the baseline.
-    std::string title =
-        variant.empty() && player.lesson().variant.empty()
-            ? std::string(scene::Bilingual{"Original run", "原来的情形"}.in(language))
-            : title_of(player.prepared(), variant, language);
+    std::string title = variant.empty() && player.lesson().variant.empty()
+                            ? std::string(msg("Original run").in(language))
+                            : title_of(player.prepared(), variant, language);
     if (target.beside == nullptr) return title;
     // If one of Kafka's settings sets the two runs apart, each title gives its value.
     std::map<std::string, std::string> settings;
@@ -128,21 +127,16 @@ scenario::Text refusal_of(const LessonPlayer& player, const Playhead& playhead,
                           std::string_view act, std::string_view entity) {
     const Try* challenge = player.challenge();
     if (challenge == nullptr || player.phase() != Phase::trying) return {};
-    if (!contains(challenge->allowed, act))
-        return {{{"en", "Not allowed in this challenge."}, {"zh", "本次挑战不允许。"}}};
+    if (!contains(challenge->allowed, act)) return translations("Not allowed in this challenge.");
     if (!may_strike(*challenge, entity, playhead.view())) {
         const std::string there = fmt::format("{}", fmt::join(challenge->on, ", "));
-        return {{{"en", fmt::format("This challenge allows actions only on {}.", there)},
-                 {"zh", fmt::format("本次挑战只允许作用于 {}。", there)}}};
+        return translations("This challenge allows actions only on {}.", there);
     }
     if (player.acts_done(playhead.time()) < challenge->acts_max) return {};
     if (challenge->acts_max == 1)
-        return {{{"en", "You have used your one action. Press Ctrl+Z to undo it."},
-                 {"zh", "唯一的一次操作已经用掉。按 Ctrl+Z 撤销。"}}};
-    return {
-        {{"en", fmt::format("You have used all {} actions. Press Ctrl+Z to undo the last one.",
-                            challenge->acts_max)},
-         {"zh", fmt::format("{} 次操作已经用完。按 Ctrl+Z 撤销最后一次。", challenge->acts_max)}}};
+        return translations("You have used your one action. Press Ctrl+Z to undo it.");
+    return translations("You have used all {} actions. Press Ctrl+Z to undo the last one.",
+                        challenge->acts_max);
 }
 
 double factor_of(Pace pace) {

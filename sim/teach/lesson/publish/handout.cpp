@@ -1,10 +1,10 @@
 #include "sim/teach/lesson/publish/handout.h"
 
 #include "core/base/printable.h"
+#include "sim/language/catalog.h"
 #include "sim/teach/lesson/play/staging.h"
 #include "sim/teach/lesson/publish/page_text.h"
 #include "sim/teach/lesson/publish/stage_picture.h"
-#include "sim/tell/scene/bilingual.h"
 
 #include <fmt/format.h>
 
@@ -14,8 +14,6 @@
 namespace brokerscope::sim::lesson {
 
 namespace {
-
-using scene::Bilingual;
 
 /// One line of Markdown that renders as `text`, in a paragraph, a heading, a list or a table cell
 /// (CommonMark, "Backslash escapes").
@@ -117,20 +115,19 @@ Handout handout_of(const PreparedLesson& prepared, const LessonPage& page,
                                                staging_of(prepared.lesson, i, !asks), language);
         (asks ? answers : text) += fmt::format("![{}]({})\n\n", time_text(step.stop), name);
     }
-    const auto section = [&](Bilingual title, const Runs& runs) {
+    const auto section = [&](Translatable title, const Runs& runs) {
         if (!runs.empty())
             text += fmt::format("## {}\n\n{}\n\n", title.in(language), markdown(runs));
     };
-    section({"Takeaway", "要点"}, page.takeaway);
-    section({"In practice", "在工作中"}, page.signs);
-    section({"Simplifications (≈)", "这里的简化（≈）"}, page.simplified);
-    if (!page.terms.empty())
-        text += fmt::format("## {}\n\n", Bilingual{"Glossary", "术语"}.in(language));
+    section(msg("Takeaway"), page.takeaway);
+    section(msg("In practice"), page.signs);
+    section(msg("Simplifications (≈)"), page.simplified);
+    if (!page.terms.empty()) text += fmt::format("## {}\n\n", msg("Glossary").in(language));
     for (const Term& term : page.terms)
         text += fmt::format("- **{}**: {}\n", markdown(term.name(language)),
                             markdown(term.text(language)));
     if (!answers.empty())
-        text += fmt::format("\n## {}\n\n{}", Bilingual{"Answers", "答案"}.in(language), answers);
+        text += fmt::format("\n## {}\n\n{}", msg("Answers").in(language), answers);
     text = core::printable_lines(text);
     return handout;
 }

@@ -2,6 +2,7 @@
 
 #include "core/record/compression.h"
 #include "sim/judge/trace/whole_file.h"
+#include "sim/language/catalog.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
@@ -34,7 +35,10 @@ std::string text_of(const nlohmann::json& json) {
 }
 
 nlohmann::json json_of(const scenario::Text& text) {
-    return {{"en", text.in("en")}, {"zh", text.in("zh")}};
+    nlohmann::json all;
+    for (const std::string_view language : languages())
+        all[std::string(language)] = text.in(language);
+    return all;
 }
 
 nlohmann::json json_of(const std::vector<Module>& modules) {

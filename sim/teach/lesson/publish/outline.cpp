@@ -1,12 +1,10 @@
 #include "core/base/printable.h"
+#include "sim/language/catalog.h"
 #include "sim/teach/lesson/publish/page_text.h"
-#include "sim/tell/scene/bilingual.h"
 
 #include <fmt/format.h>
 
 namespace brokerscope::sim::lesson {
-
-using scene::Bilingual;
 
 std::string time_text(const Stop& stop) {
     return fmt::format("{:.4g} s", static_cast<double>(stop.time.ns) / 1e9);
@@ -50,7 +48,7 @@ std::string outline_of(const LessonPage& page, std::string_view language) {
         line("=>", step.reveal);
     }
     text += "\n";
-    line(Bilingual{"Takeaway:", "要点："}.in(language), page.takeaway);
+    line(msg("Takeaway:").in(language), page.takeaway);
     line("≈", page.simplified);
     return text;
 }

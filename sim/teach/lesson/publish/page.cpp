@@ -1,5 +1,6 @@
 #include "sim/teach/lesson/publish/page.h"
 
+#include "sim/language/catalog.h"
 #include "sim/teach/lesson/model/contains.h"
 
 #include <set>
@@ -64,8 +65,8 @@ private:
         for (const Figure& figure : prepared.symptoms)
             page.figures.push_back(row_of(figure, language_));
         if (!prepared.symptoms.empty()) {
-            page.variant = language_ == "zh" ? "正常时" : "Normally";
-            page.variant_beside = language_ == "zh" ? "现在" : "Now";
+            page.variant = msg("Normally").in(language_);
+            page.variant_beside = msg("Now").in(language_);
         }
         const auto* attempt = std::get_if<Try>(&step.what);
         at(prepared.run, attempt != nullptr ? page.begin : page.stop, [&](const Cursor& cursor) {

@@ -30,24 +30,24 @@ void draw_stepper(Pad& pad, Rect rect, const std::string& id, const std::string&
 }
 
 void draw_counts(Pad& pad, Rect line, const stage::Board& board) {
-    draw_stepper(pad, {line.x, line.y, 140, 30}, "topics", pad.say("Topics", "主题"));
-    draw_stepper(pad, {line.right() - 130, line.y, 130, 30}, "groups", pad.say("Groups", "组"));
+    draw_stepper(pad, {line.x, line.y, 140, 30}, "topics", pad.say("Topics"));
+    draw_stepper(pad, {line.right() - 130, line.y, 130, 30}, "groups", pad.say("Groups"));
     draw_stepper(
         pad,
         {board.foot.x - controllers_width, board.foot.y, controllers_width - 10, board.foot.height},
-        "controllers", pad.say("Controllers", "控制器"));
+        "controllers", pad.say("Controllers"));
 }
 
 void draw_send_buttons(Pad& pad, const stage::Board& board) {
     for (const stage::Box& box : board.producers) {
         if (box.foot == 0) continue;
         const Rect place{box.rect.x + 8, box.rect.bottom() - send_height, box.rect.width - 16, 32};
-        const std::string name = pad.say("Send a record", "发送消息");
+        const std::string name = pad.say("Send a record");
         if (const std::string condition = pad.condition(box.node); !condition.empty())
             pad.centered_badge(place.centre(), 140, {condition});
         else if (!pad.state.tool)
             pad.button(place, {.id = "send:" + box.node,
-                               .text = place.width > 104 ? name : pad.say("Send", "发送"),
+                               .text = place.width > 104 ? name : pad.say("Send"),
                                .name = name});
     }
 }
@@ -56,25 +56,22 @@ void draw_send_buttons(Pad& pad, const stage::Board& board) {
 void draw_producer_controls(Pad& pad, Point at, double width, bool is_compact) {
     const ViewState& state = pad.state;
     if (!state.shows_all_controls) return;
-    const std::string key = state.key.empty() ? pad.say("No key…", "没有键…")
-                                              : pad.say("Key: {}…", "键：{}…", state.key);
-    const std::string value = state.value.empty() ? pad.say("Value…", "值…")
-                                                  : pad.say("Value: {}…", "值：{}…", state.value);
+    const std::string key = state.key.empty() ? pad.say("No key…") : pad.say("Key: {}…", state.key);
+    const std::string value =
+        state.value.empty() ? pad.say("Value…") : pad.say("Value: {}…", state.value);
     if (is_compact) {
         pad.button_row({at.x, at.y, width, 32},
-                       {{.id = "key", .text = pad.say("Key…", "键…"), .name = key},
-                        {.id = "value", .text = pad.say("Value…", "值…"), .name = value}});
+                       {{.id = "key", .text = pad.say("Key…"), .name = key},
+                        {.id = "value", .text = pad.say("Value…"), .name = value}});
     } else {
         pad.button({at.x, at.y, width, 32}, {"key", key});
         at.y += 38;
         pad.button({at.x, at.y, width, 32}, {"value", value});
     }
-    draw_stepper(pad, {at.x, at.y + 38, width, 30}, "producers", pad.say("Producers", "生产者"));
+    draw_stepper(pad, {at.x, at.y + 38, width, 30}, "producers", pad.say("Producers"));
 }
 
-Button zoom_out_button(const Pad& pad) {
-    return {"zoom-out", pad.say("All partitions", "所有分区")};
-}
+Button zoom_out_button(const Pad& pad) { return {"zoom-out", pad.say("All partitions")}; }
 
 void draw_level_board(Pad& pad, stage::Pad& marks, Rect area) {
     const bool has_all = pad.state.shows_all_controls;

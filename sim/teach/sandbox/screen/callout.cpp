@@ -7,10 +7,8 @@
 namespace brokerscope::sim::sandbox {
 
 Button close_button(const Marks& pad) {
-    return {.id = "dismiss",
-            .icon = Icon::close,
-            .look = Button::Look::flat,
-            .name = pad.say("Close", "关闭")};
+    return {
+        .id = "dismiss", .icon = Icon::close, .look = Button::Look::flat, .name = pad.say("Close")};
 }
 
 void draw_callout(Pad& pad, Rect area) {
@@ -24,9 +22,7 @@ void draw_callout(Pad& pad, Rect area) {
     else if (pad.has_bars)
         pad.sketch.text(area,
                         pad.say("A bar is as long as its log. Dark: leader. Light: in the ISR. "
-                                "Gray: out of the ISR or down. Click a row to see its records.",
-                                "条形的长度就是日志的长度。深色：Leader；浅色：在 ISR "
-                                "中；灰色：不在 ISR 中或已停止。点击一行可查看它的消息。"),
+                                "Gray: out of the ISR or down. Click a row to see its records."),
                         pad.quiet(14, Align::centre));
 }
 

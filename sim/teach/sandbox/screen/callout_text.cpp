@@ -15,19 +15,14 @@ namespace {
 
 Callout loss(const Pad& pad, const Harm& harm, const std::string& record) {
     if (harm.offset.value < 0)
-        return {pad.say("Record {} counted as sent, but no broker wrote it.",
-                        "{} 被当作已发送，但没有 Broker 写入它。", record),
-                pad.say("With acks=0 the producer gets no response, so it never retries.",
-                        "acks=0 时生产者收不到响应，所以不会重试。")};
+        return {pad.say("Record {} counted as sent, but no broker wrote it.", record),
+                pad.say("With acks=0 the producer gets no response, so it never retries.")};
     const std::string headline =
-        pad.say("Record {} was acked by {}, and is lost.", "{} 已被 {} 确认，却丢失了。", record,
-                pad.node(harm.node));
+        pad.say("Record {} was acked by {}, and is lost.", record, pad.node(harm.node));
     if (harm.node == harm.other_node)
-        return {headline, pad.say("It was only in the page cache, which a power loss erases.",
-                                  "它只在页缓存里，断电后就没有了。")};
+        return {headline, pad.say("It was only in the page cache, which a power loss erases.")};
     return {headline, pad.say("{} became the leader of {} without having it.",
-                              "{} 成为 {} 的 Leader 时没有这条消息。", pad.node(harm.other_node),
-                              pad.source.text(harm.partition))};
+                              pad.node(harm.other_node), pad.source.text(harm.partition))};
 }
 
 Callout describe(const Pad& pad, const Harm& harm) {
@@ -38,44 +33,35 @@ Callout describe(const Pad& pad, const Harm& harm) {
         case Harm::Kind::lost: return loss(pad, harm, record);
         case Harm::Kind::skipped:
             if (harm.other_offset.value >= 0)
-                return {
-                    pad.say("Record {} will never be processed.", "{} 永远不会被处理。", record),
-                    pad.say("It took offset {} from a lost record, and {} was already past it.",
-                            "它占用了一条丢失消息的偏移量 {}，而 {} 已经读过了那里。",
-                            harm.offset.value, node)};
-            return {pad.say("Record {} will never be processed.", "{} 永远不会被处理。", record),
-                    pad.say("{} committed past offset {} and stopped before processing it.",
-                            "{} 提交的位置越过了偏移量 {}，还没处理就停止了。", node,
+                return {pad.say("Record {} will never be processed.", record),
+                        pad.say("It took offset {} from a lost record, and {} was already past it.",
+                                harm.offset.value, node)};
+            return {pad.say("Record {} will never be processed.", record),
+                    pad.say("{} committed past offset {} and stopped before processing it.", node,
                             harm.offset.value)};
         case Harm::Kind::written_twice:
-            return {pad.say("Record {} is in the log twice, at offsets {} and {}.",
-                            "{} 在日志里出现了两次：偏移量 {} 和 {}。", record,
+            return {pad.say("Record {} is in the log twice, at offsets {} and {}.", record,
                             harm.other_offset.value, harm.offset.value),
                     pad.say("The producer retried a write that had succeeded, and the leader could "
-                            "not tell.",
-                            "生产者重试了一次已经成功的写入，而 Leader 无法分辨。")};
+                            "not tell.")};
         case Harm::Kind::processed_twice:
             return {
-                pad.say("Record {} was processed twice.", "{} 被处理了两次。", record),
+                pad.say("Record {} was processed twice.", record),
                 pad.run.ledger().record(harm.record)->copies > 1
-                    ? pad.say("It is in the log twice, and {} cannot tell the copies apart.",
-                              "它在日志里有两份，{} 无法分辨。", node)
+                    ? pad.say("It is in the log twice, and {} cannot tell the copies apart.", node)
                     : pad.say(
                           "The work of {} was not committed, so {} resumed from an earlier offset.",
-                          "{} 的进度没有提交，所以 {} 从更早的偏移量继续。",
                           pad.node(harm.other_node), node)};
         case Harm::Kind::written_late:
-            return {pad.say("Record {} is in the log after {}, which was sent later.",
-                            "{} 在日志里排在后发送的 {} 之后。", record, other),
-                    pad.say("A later request overtook its retry.", "后面的请求超过了它的重试。")};
-        case Harm::Kind::processed_late:
             return {
-                pad.say("Record {} was processed after {}, a later record with the same key.",
-                        "{} 在同一个键的后续消息 {} 之后才被处理。", record, other),
-                pad.run.ledger().record(harm.other)->partition != harm.partition
-                    ? pad.say("The key has moved to another partition.", "这个键换到了别的分区。")
-                    : pad.say("Consumers follow the order of the log.",
-                              "消费者按日志里的顺序处理。")};
+                pad.say("Record {} is in the log after {}, which was sent later.", record, other),
+                pad.say("A later request overtook its retry.")};
+        case Harm::Kind::processed_late:
+            return {pad.say("Record {} was processed after {}, a later record with the same key.",
+                            record, other),
+                    pad.run.ledger().record(harm.other)->partition != harm.partition
+                        ? pad.say("The key has moved to another partition.")
+                        : pad.say("Consumers follow the order of the log.")};
         default: break;  // a ledger has no others
     }
     return {};
@@ -83,36 +69,30 @@ Callout describe(const Pad& pad, const Harm& harm) {
 
 void offer_remedy(const Pad& pad, Callout& callout) {
     if (const auto remedy = pad.state.tested_remedy)
-        callout.buttons.push_back({"remedy",
-                                   pad.say("Rewind, try {}", "倒回，改用{}", pad.remedy(*remedy)),
-                                   Icon::restart});
+        callout.buttons.push_back(
+            {"remedy", pad.say("Rewind, try {}", pad.remedy(*remedy)), Icon::restart});
 }
 
 /// Bars do not show the record that the callout names.
 void offer_zoom(const Pad& pad, Callout& callout) {
-    if (pad.has_bars && !pad.zoom)
-        callout.buttons.push_back({"zoom-in", pad.say("Zoom in", "放大")});
+    if (pad.has_bars && !pad.zoom) callout.buttons.push_back({"zoom-in", pad.say("Zoom in")});
 }
 
 void offer_restart(const Pad& pad, const std::string& node, Callout& callout) {
     if (pad.sandbox.deployment().has_fault(node))
-        callout.buttons.push_back(
-            {"restart:" + node, pad.say("Restart {}", "重启 {}", node), Icon::restart});
+        callout.buttons.push_back({"restart:" + node, pad.say("Restart {}", node), Icon::restart});
 }
 
 /// A share group has neither committed offsets nor an order. Empty: the usual cause applies.
 std::string cause_in_share_group(const Pad& pad, const Harm& harm) {
     if (!pad.sandbox.deployment().is_share_consumer(pad.source.text(harm.node))) return {};
     if (harm.kind == Harm::Kind::processed_late)
-        return pad.say("A share group does not keep the order of a key.",
-                       "共享组不保证同一个键的顺序。");
+        return pad.say("A share group does not keep the order of a key.");
     if (harm.kind == Harm::Kind::skipped && harm.other_offset.value < 0)
-        return pad.say("It reached the delivery limit, and was archived.",
-                       "它达到了投递次数上限，被归档了。");
+        return pad.say("It reached the delivery limit, and was archived.");
     if (harm.kind == Harm::Kind::processed_twice &&
         pad.run.ledger().record(harm.record)->copies <= 1)
-        return pad.say("A lock ended before its acknowledgment was stored.",
-                       "确认还没有保存，锁就结束了。");
+        return pad.say("A lock ended before its acknowledgment was stored.");
     return {};
 }
 
@@ -122,7 +102,7 @@ Callout about_harm(const Pad& pad, const Harm& harm) {
         callout.detail = std::move(cause);
     offer_zoom(pad, callout);
     offer_remedy(pad, callout);
-    callout.buttons.push_back({"explain", pad.say("Explain", "解释")});
+    callout.buttons.push_back({"explain", pad.say("Explain")});
     return callout;
 }
 
@@ -154,48 +134,41 @@ std::string_view value_of(const Pad& pad, RecordId record) {
 
 std::string whereabouts(const Pad& pad, const RecordLedger::Record& record, RecordClass of) {
     if (of == RecordClass::failed)
-        return pad.say("Its send failed, and the producer reported that to its application.",
-                       "发送失败了，生产者已把错误报告给应用。");
+        return pad.say("Its send failed, and the producer reported that to its application.");
     if (of == RecordClass::dropped)
-        return pad.say("It had no ack when its producer's process ended, and the buffer is gone.",
-                       "生产者的进程结束时它还没有得到确认，缓冲区也随之消失了。");
+        return pad.say("It had no ack when its producer's process ended, and the buffer is gone.");
     if (of == RecordClass::removed)
-        return pad.say("Its topic was deleted before it was processed.",
-                       "它还没被处理，主题就被删除了。");
-    const std::string place =
-        record.copies > 0 ? pad.say("It is at offset {} of {}.", "它在 {1} 的偏移量 {0}。",
-                                    record.offset.value, pad.source.text(record.partition))
-                          : pad.say("It is not in the leader's log.", "它不在 Leader 的日志里。");
-    const std::string ack = record.is_acked     ? pad.say("It was acked", "已确认")
-                            : record.has_failed ? pad.say("Its send failed", "发送失败")
-                                                : pad.say("It has no ack yet", "还没有确认");
-    if (!record.is_processed)
-        return pad.say("{} {}, and it has not been processed.", "{}{}，还没有处理。", place, ack);
+        return pad.say("Its topic was deleted before it was processed.");
+    const std::string place = record.copies > 0
+                                  ? pad.say("It is at offset {} of {}.", record.offset.value,
+                                            pad.source.text(record.partition))
+                                  : pad.say("It is not in the leader's log.");
+    const std::string ack = record.is_acked     ? pad.say("It was acked")
+                            : record.has_failed ? pad.say("Its send failed")
+                                                : pad.say("It has no ack yet");
+    if (!record.is_processed) return pad.say("{} {}, and it has not been processed.", place, ack);
     return of == RecordClass::waiting
-               ? pad.say("{} {}, and not every group has processed it.",
-                         "{}{}，还有消费者组没有处理它。", place, ack)
-               : pad.say("{} {}, and it has been processed.", "{}{}，已处理。", place, ack);
+               ? pad.say("{} {}, and not every group has processed it.", place, ack)
+               : pad.say("{} {}, and it has been processed.", place, ack);
 }
 
 Callout about_record(const Pad& pad, std::size_t place) {
     const RecordLedger::Record& record = pad.run.ledger().records()[place];
-    Callout callout{
-        pad.say("Record {} is number {} of {}.", "{0} 是 {2} 的第 {1} 条消息。",
-                pad.label(record.id), record.id.number.value, pad.node(record.id.client)),
-        whereabouts(pad, record, pad.account.classes[place])};
+    Callout callout{pad.say("Record {} is number {} of {}.", pad.label(record.id),
+                            record.id.number.value, pad.node(record.id.client)),
+                    whereabouts(pad, record, pad.account.classes[place])};
     if (const std::string key = key_of(pad, record); !key.empty())
-        callout.headline += pad.say(" Its key is “{}”.", "它的键是“{}”。", key);
+        callout.headline += pad.say(" Its key is “{}”.", key);
     if (const std::string_view value = value_of(pad, record.id); !value.empty())
-        callout.headline += pad.say(" Its value is “{}”.", "它的值是“{}”。", value);
+        callout.headline += pad.say(" Its value is “{}”.", value);
     if (record.copies > 0) offer_zoom(pad, callout);
-    callout.buttons.push_back({"explain", pad.say("Follow", "跟踪")});
+    callout.buttons.push_back({"explain", pad.say("Follow")});
     return callout;
 }
 
 Callout about_node(const Pad& pad, const std::string& node) {
     const std::string condition = pad.condition(node);
-    Callout callout{pad.say("{}: {}", "{}：{}", node,
-                            condition.empty() ? pad.say("running", "运行中") : condition),
+    Callout callout{pad.say("{}: {}", node, condition.empty() ? pad.say("running") : condition),
                     pad.role(node, pad.topic)};
     offer_restart(pad, node, callout);
     return callout;
@@ -206,32 +179,27 @@ std::string costs_of(const Pad& pad, const Scores& without) {
     std::vector<std::string> costs;
     for (const Score score : {Score::lost, Score::failed, Score::duplicated, Score::out_of_order})
         if (pad.account.scores[score] > without[score])
-            costs.push_back(pad.say("{} {} instead of {}", "{1} {0} 条（之前 {2} 条）",
-                                    pad.account.scores[score],
+            costs.push_back(pad.say("{} {} instead of {}", pad.account.scores[score],
                                     stage::title_of(score).in(pad.language), without[score]));
-    return fmt::format("{}", fmt::join(costs, pad.say(", ", "，")));
+    return fmt::format("{}", fmt::join(costs, pad.say(msg("between clauses", ", "))));
 }
 
 Callout about_retrial(const Pad& pad, const Retrial& trial) {
     const std::string remedy = pad.remedy(trial.remedy);
     if (pad.sandbox.now() < trial.until || !trial.without)
-        return {
-            pad.say("Trying again with {}.", "改用{}再试一次。", remedy),
-            pad.say("The same faults strike at the same times.", "同样的故障在同样的时刻发生。")};
+        return {pad.say("Trying again with {}.", remedy),
+                pad.say("The same faults strike at the same times.")};
     const Scores& with = pad.account.scores;
     const Scores& without = *trial.without;
-    Callout callout{
-        trial.remedy != Remedy::idempotence
-            ? pad.say("With {}: {} lost, instead of {}.", "改用{}：丢失 {} 条，之前是 {} 条。",
-                      remedy, with[Score::lost], without[Score::lost])
-            : pad.say("With {}: {} duplicated or out of order, instead of {}.",
-                      "改用{}：重复或乱序 {} 条，之前是 {} 条。", remedy,
-                      with[Score::duplicated] + with[Score::out_of_order],
-                      without[Score::duplicated] + without[Score::out_of_order]),
-        pad.say("One run proves little. “Break it for me” tries many.",
-                "一次运行说明不了太多，“帮我弄坏它”会试很多次。")};
+    Callout callout{trial.remedy != Remedy::idempotence
+                        ? pad.say("With {}: {} lost, instead of {}.", remedy, with[Score::lost],
+                                  without[Score::lost])
+                        : pad.say("With {}: {} duplicated or out of order, instead of {}.", remedy,
+                                  with[Score::duplicated] + with[Score::out_of_order],
+                                  without[Score::duplicated] + without[Score::out_of_order]),
+                    pad.say("One run proves little. “Break it for me” tries many.")};
     if (const std::string costs = costs_of(pad, without); !costs.empty())
-        callout.detail = pad.say("The cost: {}.", "代价：{}。", costs);
+        callout.detail = pad.say("The cost: {}.", costs);
     offer_remedy(pad, callout);
     return callout;
 }
@@ -244,8 +212,7 @@ Callout about_walkthrough(const Pad& pad, const Walkthrough& walk) {
 
 Callout about_blockage(const Pad& pad, const stage::Blockage& blockage, const std::string& where) {
     const stage::BlockageText text = text_of(blockage, pad.source);
-    Callout callout{pad.say("{} in {}: {}.", "{}（{}）：{}。", text.effect, where, text.reason),
-                    text.outlook};
+    Callout callout{pad.say("{} in {}: {}.", text.effect, where, text.reason), text.outlook};
     offer_restart(pad, blockage.node, callout);
     return callout;
 }
@@ -266,21 +233,17 @@ std::optional<Callout> callout_of(const Pad& pad) {
     if (const auto* shown = std::get_if<ShownNode>(&subject)) return about_node(pad, shown->node);
     if (const auto* trial = std::get_if<Retrial>(&subject)) return about_retrial(pad, *trial);
     if (const auto* search = std::get_if<Searching>(&subject))
-        return Callout{
-            pad.say("Searching for a fault that does harm…", "正在寻找会造成损害的故障…"),
-            pad.say("{} runs with these settings so far.", "已用这些配置运行 {} 次。",
-                    search->done)};
+        return Callout{pad.say("Searching for a fault that does harm…"),
+                       pad.say("{} runs with these settings so far.", search->done)};
     const auto* searched = std::get_if<Searched>(&subject);
     if (searched == nullptr) return std::nullopt;
     if (searched->has_found)
-        return Callout{pad.say("The search found a way. Watch.", "找到了办法，请看。"),
-                       pad.say("This is a new cluster with your settings. Undo returns to yours.",
-                               "这是用你的配置新建的集群，撤销可以回到原来的。")};
+        return Callout{pad.say("The search found a way. Watch."),
+                       pad.say("This is a new cluster with your settings. Undo returns to yours.")};
     return Callout{
-        pad.say("{} runs did no harm.", "{} 次运行都没有造成损害。", searched->runs),
+        pad.say("{} runs did no harm.", searched->runs),
         pad.say(
-            "They failed one broker at a time, the network and clients. Try two brokers at once.",
-            "试过单个 Broker、网络和客户端的故障。可以试试同时让两个 Broker 出故障。")};
+            "They failed one broker at a time, the network and clients. Try two brokers at once.")};
 }
 
 std::optional<Callout> blockage_callout(const Pad& pad) {
@@ -297,9 +260,9 @@ std::optional<Callout> blockage_callout(const Pad& pad) {
     if (first) return about_blockage(pad, *first, pad.partitions(pad.topic, alike));
     for (std::size_t i = 0; i < cast.readers.size(); ++i)
         if (const auto one = finder.of(cast.readers[i]))
-            return about_blockage(pad, *one,
-                                  cast.readers.size() == 1 ? pad.say("the group", "消费者组")
-                                                           : pad.topic.groups[i].name);
+            return about_blockage(
+                pad, *one,
+                cast.readers.size() == 1 ? pad.say("the group") : pad.topic.groups[i].name);
     constexpr core::Duration result_shown = core::seconds(8);
     const auto rebalance = stage::latest_rebalance(pad.source);
     if (!rebalance || (rebalance->is_over && pad.source.time - rebalance->changed > result_shown))

@@ -57,10 +57,9 @@ void LiveSource::cast_nodes() {
     for (const Group& one : topic.groups) {
         const std::size_t place = cast.readers.size();
         cast.readers.push_back({one.name,
-                                topic.groups.size() > 1 ? one.name
-                                : topic.settings.is_share_group(place)
-                                    ? say("Share group", "共享组")
-                                    : say("Consumer group", "消费者组"),
+                                topic.groups.size() > 1                ? one.name
+                                : topic.settings.is_share_group(place) ? say("Share group")
+                                                                       : say("Consumer group"),
                                 fmt::format("group:{}", place),
                                 {},
                                 chosen_group(topic, state_) == place,

@@ -21,7 +21,7 @@ public:
 
     std::string label(RecordId record) const override { return words_.label(record); }
     std::string record_name(RecordId record, std::string_view /*node*/) const override {
-        return say("Record {}", "消息 {}", label(record));
+        return say("Record {}", label(record));
     }
     std::string condition(std::string_view id) const override { return words_.condition(id); }
     std::string description(std::string_view id) const override;

@@ -17,38 +17,37 @@ std::vector<Setting> first_settings(const Pad& pad) {
     return {
 
         {"sending",
-         pad.say("Send records", "发送方式"),
+         pad.say("Send records"),
          now.sends_by_hand ? 1 : 0,
-         {{"auto", pad.say("auto", "自动")}, {"by-hand", pad.say("by hand", "手动")}}},
+         {{"auto", pad.say("auto")}, {"by-hand", pad.say("by hand")}}},
         {"acks", "acks", static_cast<int>(now.acks), {{"0", "0"}, {"1", "1"}, {"all", "all"}}},
         {"min-isr", "min.insync.replicas", now.min_insync_replicas},
-        {"brokers", pad.say("Brokers", "Broker"), pad.sandbox.deployment().brokers(), {}, true},
-        {"partitions", pad.say("Partitions", "分区"), now.partitions},
+        {"brokers", pad.say("Brokers"), pad.sandbox.deployment().brokers(), {}, true},
+        {"partitions", pad.say("Partitions"), now.partitions},
         {"consumers",
-         pad.topic.groups.size() == 1 ? pad.say("Consumers", "消费者")
-                                      : pad.say("In {}", "{} 的消费者", group.name),
+         pad.topic.groups.size() == 1 ? pad.say("Consumers") : pad.say("In {}", group.name),
          static_cast<int>(group.consumers.size())},
     };
 }
 
 std::vector<Setting> further_settings(const Pad& pad) {
     const Settings& now = pad.topic.settings;
-    const std::vector<Choice> toggle{{"off", pad.say("off", "关")}, {"on", pad.say("on", "开")}};
+    const std::vector<Choice> toggle{{"off", pad.say("off")}, {"on", pad.say("on")}};
     const bool is_share = now.is_share_group(chosen_group(pad.topic, pad.state));
     std::vector<Setting> all{
-        {"idempotence", pad.say("Idempotence", "幂等"), now.idempotence ? 1 : 0, toggle},
-        {"replicas", pad.say("Replication factor", "副本数"), now.replication_factor},
+        {"idempotence", pad.say("Idempotence"), now.idempotence ? 1 : 0, toggle},
+        {"replicas", pad.say("Replication factor"), now.replication_factor},
         {"group-type",
-         pad.say("Group type", "组类型"),
+         pad.say("Group type"),
          is_share ? 1 : 0,
-         {{"consumer", pad.say("consumer", "消费者组")}, {"share", pad.say("share", "共享组")}}},
+         {{"consumer", pad.say(msg("a group of them", "consumer"))}, {"share", pad.say("share")}}},
         {"commit",
-         pad.say("Commit offsets", "提交偏移量"),
+         pad.say("Commit offsets"),
          static_cast<int>(now.commit),
-         {{"auto", pad.say("auto", "自动")},
-          {"before", pad.say("before", "处理前")},
-          {"after", pad.say("after processing", "处理后")}}},
-        {"watermarks", pad.say("Show watermarks", "显示水位"),
+         {{"auto", pad.say("auto")},
+          {"before", pad.say(msg("before processing", "before"))},
+          {"after", pad.say("after processing")}}},
+        {"watermarks", pad.say("Show watermarks"),
          pad.source.shows(stage::Layer::watermarks) ? 1 : 0, toggle, true},
     };
     if (is_share) std::erase_if(all, [](const Setting& one) { return one.id == "commit"; });
@@ -67,15 +66,15 @@ std::vector<Button> first_tools(const Pad& pad, bool with_icons) {
 std::vector<Button> further_tools(const Pad& pad) {
     std::vector<Button> buttons{button_of(Tool::pause, pad.state.tool, pad.language),
                                 button_of(Tool::drop_request, pad.state.tool, pad.language)};
-    buttons.push_back({"layers", pad.say("Layers", "图层"), Icon::none,
+    buttons.push_back({"layers", pad.say("Layers"), Icon::none,
                        pad.state.stage.is_menu_open ? Button::Look::chosen : Button::Look::plain});
     return buttons;
 }
 
 std::vector<Button> main_buttons(const Pad& pad) {
-    return {{"more", pad.state.shows_all_controls ? pad.say("Fewer controls", "收起控件")
-                                                  : pad.say("More controls", "更多控件")},
-            {"break", pad.say("Break it for me", "帮我弄坏它"), Icon::none, Button::Look::dark}};
+    return {{"more",
+             pad.state.shows_all_controls ? pad.say("Fewer controls") : pad.say("More controls")},
+            {"break", pad.say("Break it for me"), Icon::none, Button::Look::dark}};
 }
 
 scene::TextStyle hint_style(const Pad& pad) {
@@ -116,8 +115,7 @@ void draw_settings(Pad& pad, Rect area) {
                       further_settings(pad));
     if (has_own_row) row.y -= settings_row_height;
     draw_score(pad, {row.right() - acked, row.y, acked - 20, 56}, pad.account.scores, Score::acked);
-    pad.sketch.text({row.right(), row.y, tools, 20}, pad.say("More faults", "更多故障"),
-                    pad.quiet());
+    pad.sketch.text({row.right(), row.y, tools, 20}, pad.say("More faults"), pad.quiet());
     pad.button_row({row.right(), row.y + 21, tools, control_height}, further_tools(pad));
 }
 

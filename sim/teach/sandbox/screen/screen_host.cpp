@@ -27,8 +27,7 @@ Menu Screen::menu(std::string_view language) const {
             !sandbox_.refusal(command_of(tool, shown->node)))
             offered.entries.push_back({"use:" + std::string(stage::tool_ids[i]),
                                        std::string(title_of(tool).in(language))});
-    offered.entries.push_back(
-        {"button:all-faults", std::string(Bilingual{"All faults…", "所有故障…"}.in(language))});
+    offered.entries.push_back({"button:all-faults", std::string(msg("All faults…").in(language))});
     return offered;
 }
 

@@ -11,7 +11,7 @@ scene::TimelineState timeline_of(const Pad& pad) {
                                .cursor = now,
                                .end = timeline_end(pad.sandbox),
                                .clock = clock_text(now)};
-    if (now == state.horizon) state.clock = pad.say("Live, {}", "实时 {}", state.clock);
+    if (now == state.horizon) state.clock = pad.say("Live, {}", state.clock);
     for (const Firing& firing : pad.run.firings())
         if (auto mark = mark_of(firing, pad.language)) state.marks.push_back(std::move(*mark));
     for (const Harm& harm : pad.run.ledger().harms())
@@ -33,8 +33,7 @@ std::optional<scene::TimelineMark> mark_of(const Firing& firing, std::string_vie
     if (mark.icon == Icon::none) return std::nullopt;
     if (firing.action == "lose" && firing.api != core::ApiKey::none)
         mark.label =
-            (firing.kind == trace::Kind::request ? Bilingual{"Request dropped", "请求被丢弃"}
-                                                 : Bilingual{"Response dropped", "响应被丢弃"})
+            (firing.kind == trace::Kind::request ? msg("Request dropped") : msg("Response dropped"))
                 .in(language);
     return mark;
 }
@@ -46,20 +45,19 @@ core::Instant timeline_end(const Sandbox& sandbox) {
 }
 
 stage::Transport transport_of(const Pad& pad) {
-    stage::Transport transport{
-        .timeline = timeline_of(pad),
-        .is_playing = pad.state.is_playing,
-        .has_steps = !std::holds_alternative<Walkthrough>(pad.state.subject),
-        .is_at_start = pad.sandbox.now().ns == 0,
-        .can_undo = pad.sandbox.can_undo(),
-        .speed = speeds[pad.state.speed],
-        .more = {{"reset", pad.say("Reset", "重置")}, {"save", pad.say("Save…", "保存…")}}};
+    stage::Transport transport{.timeline = timeline_of(pad),
+                               .is_playing = pad.state.is_playing,
+                               .has_steps = !std::holds_alternative<Walkthrough>(pad.state.subject),
+                               .is_at_start = pad.sandbox.now().ns == 0,
+                               .can_undo = pad.sandbox.can_undo(),
+                               .speed = speeds[pad.state.speed],
+                               .more = {{"reset", pad.say("Reset")}, {"save", pad.say("Save…")}}};
     if (pad.state.is_real_time)
         transport.clock = stage::Transport::Clock::real;
     else if (pad.state.is_playing && slowdown_of(pad.sandbox, pad.state) == slow_motion)
         transport.clock = stage::Transport::Clock::slow;
     if (pad.state.shows_all_controls)
-        transport.more.insert(transport.more.begin(), {"rewind", pad.say("Rewind", "倒回")});
+        transport.more.insert(transport.more.begin(), {"rewind", pad.say("Rewind")});
     return transport;
 }
 

@@ -51,33 +51,30 @@ void fill(Walkthrough& walk, const RecordStory& story, Callout summary, const Ma
     const auto add = [&](core::Instant time, const std::string& text) {
         walk.pages.push_back({time, text});
     };
-    add(walk.asked,
-        story.cause.empty() ? summary.detail : pad.say("Cause: {}", "原因：{}", story.cause));
+    add(walk.asked, story.cause.empty() ? summary.detail : pad.say("Cause: {}", story.cause));
     for (const RecordStory::Event& event : story.events) {
         if (event.time > walk.asked) continue;
         // The board cannot stop between two events of one instant.
         if (walk.pages.size() > 1 && walk.pages.back().time == event.time)
-            walk.pages.back().text += pad.say(" {}", "{}", event.text);
+            walk.pages.back().text += pad.say(" {}", event.text);
         else
-            add(event.time, pad.say("{:.3f} s: {}", "{:.3f} 秒：{}",
-                                    static_cast<double>(event.time.ns) / 1e9, event.text));
+            add(event.time,
+                pad.say("{:.3f} s: {}", static_cast<double>(event.time.ns) / 1e9, event.text));
     }
-    add(walk.asked, story.fix.empty() ? summary.detail : pad.say("Fix: {}", "修复：{}", story.fix));
+    add(walk.asked, story.fix.empty() ? summary.detail : pad.say("Fix: {}", story.fix));
 }
 
 Callout page_of(const Walkthrough& walk, const Marks& pad) {
-    if (walk.pages.empty())
-        return {pad.say("Rerunning to find the cause…", "正在重跑以查明原因…"), ""};
+    if (walk.pages.empty()) return {pad.say("Rerunning to find the cause…"), ""};
     Callout callout{
         walk.headline,
         walk.pages[walk.page].text,
-        {{"trace", pad.say("All problems", "所有问题")},
-         {.id = "back", .text = pad.say("Back", "上一步"), .is_enabled = walk.page > 0}}};
+        {{"trace", pad.say("All problems")},
+         {.id = "back", .text = pad.say(msg("by one step", "Back")), .is_enabled = walk.page > 0}}};
     if (walk.page + 1 < walk.pages.size())
-        callout.buttons.push_back(
-            {"forward",
-             pad.say("Next ({} more)", "下一步（还有 {} 步）", walk.pages.size() - walk.page - 1),
-             Icon::none, Button::Look::dark});
+        callout.buttons.push_back({"forward",
+                                   pad.say("Next ({} more)", walk.pages.size() - walk.page - 1),
+                                   Icon::none, Button::Look::dark});
 
     return callout;
 }

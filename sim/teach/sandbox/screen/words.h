@@ -1,10 +1,9 @@
 #pragma once
-// What the sandbox calls things, and its short messages, in both languages.
+// What the sandbox calls things, and its short messages.
 
-#include "sim/scenario/speech.h"
+#include "sim/language/speech.h"
 #include "sim/teach/sandbox/model/sandbox.h"
 #include "sim/teach/sandbox/screen/view_state.h"
-#include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/record_label.h"
 
 #include <fmt/format.h>
@@ -19,12 +18,9 @@ namespace brokerscope::sim::sandbox {
 class Words {
 public:
     Words(const Sandbox& sandbox, std::string_view language)
-        : sandbox_(sandbox), language_(language) {}
+        : say(language), sandbox_(sandbox), language_(language) {}
 
-    template <class... Values>
-    std::string say(std::string_view en, std::string_view zh, const Values&... values) const {
-        return Speech(language_).format({en, zh}, fmt::make_format_args(values...));
-    }
+    Speech say;
 
     std::string node(trace::Name name) const;
     /// As on its card.

@@ -24,7 +24,8 @@ std::vector<std::string> changes_for(const std::vector<ConfigFile>& files, Quest
     const Intake intake = taken(files);
     std::vector<std::string> lines;
     for (const FileChange& change :
-         spell(intake.setup, remedies_for(intake.setup, question, model, {}), {}))
+         spell(intake.setup, remedies_for(intake.setup, question, model, Wording("en")),
+               Wording("en")))
         lines.push_back(change.file + ": " + change.spelled.text);
     return lines;
 }
@@ -50,7 +51,7 @@ TEST(AuditSetup, every_sample_gives_a_valid_scenario_with_every_remedy) {
         for (std::size_t question = 0; question < question_names.size(); ++question) {
             const std::string text = scenario_text(with_remedies(
                 intake.setup, remedies_for(intake.setup, static_cast<Question>(question),
-                                           FaultModel::power, {})));
+                                           FaultModel::power, Wording("en"))));
             const auto loaded = scenario::load(text, "audit");
             EXPECT_TRUE(loaded.has_value()) << text << loaded.error().lines().front();
         }

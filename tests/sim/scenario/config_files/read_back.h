@@ -44,7 +44,7 @@ inline std::string listed(const Topic& topic) {
 
 inline std::string assumed(const ConfigFile& file) {
     std::string text;
-    for (const Sentence& sentence : file.assumptions) text += sentence.en + "\n";
+    for (const Text& sentence : file.assumptions) text += sentence.in("en") + "\n";
     return text;
 }
 

@@ -1,0 +1,30 @@
+# Each catalog becomes a table, so that no build needs gettext. A string of a .po file is a C literal already.
+file(GLOB catalogs CONFIGURE_DEPENDS *.po)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${catalogs})
+set(ENTRIES "")
+set(CATALOGS "")
+foreach(catalog IN LISTS catalogs)
+    cmake_path(GET catalog STEM language)
+    if(NOT language MATCHES "^[a-z][a-z]$" OR language STREQUAL en)
+        message(FATAL_ERROR "${catalog}: name a catalog by the two-letter code of its language, such as zh.po")
+    endif()
+    file(READ ${catalog} text)
+    string(REGEX REPLACE "\n#,[^\n]*fuzzy[^\n]*(\n[^\n]+)*" "" text "\n${text}")
+    string(REGEX REPLACE "\n#[^\n]*" "" text "${text}")
+    string(REPLACE "\"\n\"" "" text "${text}")
+    set(literal "(\"[^\n]*\")")
+    string(REGEX REPLACE "\nmsgctxt ${literal}\nmsgid ${literal}\nmsgstr ${literal}" "\n{\\1, \\2, \\3}," text "${text}")
+    string(REGEX REPLACE "\nmsgid ${literal}\nmsgstr ${literal}" "\n{\"\", \\1, \\2}," text "${text}")
+    if(text MATCHES "\n([^{\n][^\n]*)")
+        message(FATAL_ERROR "${catalog}: cannot read the line '${CMAKE_MATCH_1}'; `msgfmt --check` tells more")
+    endif()
+    # The header has an empty msgid, and an untranslated entry has an empty msgstr.
+    string(REGEX REPLACE "\n{\"\", \"\", [^\n]*|\n[^\n]*, \"\"},|\n\n+" "\n" text "${text}")
+    string(APPEND ENTRIES "    static const std::initializer_list<CatalogEntry> of_${language} = {${text}};\n")
+    string(APPEND CATALOGS "{\"${language}\", of_${language}}, ")
+endforeach()
+configure_file(compiled_catalogs.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp @ONLY)
+
+brokerscope_library(sim/language
+    SOURCES catalog.cpp speech.cpp text.cpp ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp
+    LIBRARIES fmt::fmt)

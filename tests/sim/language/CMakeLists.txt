@@ -1,0 +1,4 @@
+brokerscope_test(sim/language SOURCES catalog_test.cpp DEPENDS sim/language)
+
+add_test(NAME catalog.is_current COMMAND ${PROJECT_SOURCE_DIR}/sim/language/update.sh --check)
+set_tests_properties(catalog.is_current PROPERTIES LABELS tidy TIMEOUT 120)
