@@ -25,6 +25,17 @@ scenario::Scenario without_faults(scenario::Scenario scenario) {
     return scenario;
 }
 
+/// When the first record is due; never if there is none.
+core::Instant first_send(const scenario::Scenario& scenario) {
+    core::Instant first = core::Instant::never();
+    for (const scenario::Client& client : scenario.clients) {
+        if (!client.producer) continue;
+        for (const scenario::Send& send : client.producer->send)
+            first = std::min(first, core::Instant{std::max(send.start, client.start).ns});
+    }
+    return first;
+}
+
 }  // namespace
 
 core::Instant Storm::end_for(const scenario::Scenario& scenario) {
@@ -83,6 +94,7 @@ Storm::Storm(Run& run, const AimedPlans& plans, Period period, std::vector<Added
              [this](const StepOccurrence& occurrence) { on_step(occurrence); }),
       style_(draw_storm_style(plans, core::Duration{period.to.ns}, dice_)),
       next_due_(period.from),
+      unacknowledged_since_(first_send(run.scenario())),
       longest_trouble_(plans.duration(FaultLength::lag)) {
     for (const Stream& stream : style_.streams)
         due_.push_back(period.from + draw_gap(stream.mean_gap));
@@ -108,6 +120,9 @@ bool Storm::may_add(bool is_urgent) const {
     // A healthy write takes a few milliseconds.
     const bool is_stalled =
         stalled_.since && run_.now() > *stalled_.since + core::milliseconds(200);
+    // A run in which every send fails proves nothing. The longest faults leave time for the last
+    // records only if they start early.
+    if (run_.now().ns - period_.to.ns / 4 > unacknowledged_since_.ns) return false;
     const std::int64_t extra = is_urgent ? 2 : 0;
     return is_active() && run_.now() > waiting_until_ &&
            (!is_stalled || stalled_.faults < style_.faults_per_stall + extra) &&
@@ -139,7 +154,10 @@ void Storm::on_event(const core::trace::Event& event) {
 
 void Storm::note_progress(const core::trace::Event& event) {
     if (event_is<core::trace::RecordSent>(event) && !stalled_.since) stalled_.since = event.time;
-    if (event_is<core::trace::BatchAcknowledged>(event)) stalled_ = {};
+    if (event_is<core::trace::BatchAcknowledged>(event)) {
+        stalled_ = {};
+        unacknowledged_since_ = core::Instant::never();
+    }
     if (event_is<core::trace::BatchSent>(event) || event.time.ns > period_.to.ns / 4)
         style_.waits_for_traffic = false;
     // What first follows such a change is unlike what came before, so it need not wait its turn.

@@ -87,6 +87,8 @@ private:
     const core::trace::Event* event_ = nullptr;  ///< while it is being told
     core::trace::EventId last_hit_ = core::trace::no_event;
     core::Instant next_due_;
+    /// When the first record is due, until any is acknowledged.
+    core::Instant unacknowledged_since_;
     /// The limits do not know of a fault before it fires, so only one waits at a time.
     core::Instant waiting_until_{-1};
     std::map<core::trace::Name, int> stops_;  ///< of each application, by an error

@@ -67,6 +67,13 @@ TEST_F(NarrowWindows, a_processor_that_exits_is_restarted) {
     EXPECT_THAT(alone.text, HasSubstr("verdict: inconclusive"));
 }
 
+/// This storm's cuts follow each other for longer than delivery.timeout.ms, unless it pauses.
+TEST_F(NarrowWindows, a_storm_lets_some_record_through) {
+    const Output search = run("sweep " + source_path("docs/examples/safe-shop.yaml") +
+                              " --faults network --seeds 2398..2398");
+    EXPECT_EQ(search.exit, 0) << search.text;
+}
+
 TEST_F(NarrowWindows, a_supervisor_gives_up_after_five_restarts) {
     const Output stops =
         run("trace narrow-windows.yaml --set 'clients.billing.\"restart.after\"=1s' "
