@@ -17,9 +17,11 @@ enum class BehaviorLevel : std::int32_t {
     release_0_2 = 2,
     /// Settings that fail on Kafka fail here too. Real clients get SASL, ACLs and users.
     release_0_3 = 3,
+    /// The final read waits until the replicas have heard of the last election.
+    release_0_4 = 4,
 };
 
-inline constexpr BehaviorLevel current_behavior_level = BehaviorLevel::release_0_3;
+inline constexpr BehaviorLevel current_behavior_level = BehaviorLevel::release_0_4;
 
 constexpr std::int32_t number_of(BehaviorLevel level) { return static_cast<std::int32_t>(level); }
 

@@ -33,6 +33,15 @@ bool Replication::is_complete() {
            !deleted_logs_.has_any_on([&](trace::Name node) { return running_.contains(node); });
 }
 
+bool Replication::elections_have_arrived() const {
+    for (const auto& [partition, state] : states_)
+        for (const Replica& replica : state.replicas)
+            if (replica.runs && replica.epoch < state.elected_epoch &&
+                !state.removed.contains(replica.node))
+                return false;
+    return true;
+}
+
 bool Replication::is_leader(const State& state, const Replica& replica) {
     return replica.leads && replica.epoch == state.epoch;
 }
@@ -106,7 +115,9 @@ void Replication::on(const trace::Event& event, const trace::ReplicaOffline& fac
 }
 
 void Replication::on(const trace::Event&, const trace::LeaderElected& fact) {
-    change(fact.partition).is_deleted = false;
+    State& state = change(fact.partition);
+    state.is_deleted = false;
+    state.elected_epoch = fact.epoch;
 }
 
 void Replication::on(const trace::Event& event, const trace::LeaderStarted& fact) {
@@ -173,7 +184,7 @@ void Replication::on(const trace::Event&, const trace::TopicDeleted& fact) {
         state.replicas.clear();
         state.moving_to.clear();
         state.removed.clear();
-        state.epoch = core::no_leader_epoch;
+        state.epoch = state.elected_epoch = core::no_leader_epoch;
         state.committed = core::Offset{0};
         state.is_deleted = true;
     }

@@ -27,6 +27,8 @@ public:
     /// Every partition has a running leader, all its running replicas end where it ends, and all of
     /// it is committed.
     bool is_complete();
+    /// Every running replica is in the epoch of its partition's last election. It visits them all.
+    bool elections_have_arrived() const;
 
 private:
     struct Replica {
@@ -40,6 +42,7 @@ private:
     struct State {
         std::vector<Replica> replicas;
         core::LeaderEpoch epoch = core::no_leader_epoch;  ///< the highest that anybody led in
+        core::LeaderEpoch elected_epoch = core::no_leader_epoch;
         core::Offset committed;
         bool is_deleted = false;
         bool is_internal = false;

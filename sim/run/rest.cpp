@@ -27,7 +27,8 @@ Rest::Rest(World& world, const scenario::Scenario& scenario, const AdminTasks& t
       injector_(injector),
       replication_(world.names()),
       readers_(scenario, world.names(), replication_),
-      awaits_unread_requests_(scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2)) {
+      awaits_unread_requests_(scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2)),
+      awaits_elections_(scenario.cluster.fixes.has(core::BehaviorLevel::release_0_4)) {
     for (const scenario::Client& client : scenario.clients)
         clients_.push_back({client, world.node(client.id), commits_itself(client)});
     for (const scenario::Service& service : scenario.services)
@@ -125,10 +126,14 @@ bool Rest::groups_had_time() {
     return world_.now() - *idle_since_ >= group_patience;
 }
 
+/// A deposed leader that has not heard of its successor would serve the final read, in vain.
+/// But a fault that never ends can keep it from ever hearing.
 bool Rest::is_complete() {
     return !injector_.has_timed_work() && tasks_.are_done() && clients_are_done() &&
            consumers_have_caught_up() && groups_are_at_rest() && replication_.is_complete() &&
-           transactions_.unfinished().empty() && records_have_arrived();
+           transactions_.unfinished().empty() && records_have_arrived() &&
+           (!awaits_elections_ || injector_.has_lasting_effects() ||
+            replication_.elections_have_arrived());
 }
 
 bool Rest::is_story_over() {

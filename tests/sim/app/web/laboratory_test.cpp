@@ -68,7 +68,11 @@ TEST_F(WebEngine, a_sandbox_link_opens_without_its_version_but_not_with_a_later_
     script.erase("behavior_level");
     script["version"] = 2;
     script["topics"][0][0].erase(7);  // version 2 has no share groups
-    EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], place["sandbox"]);
+    const Json reopened =
+        Json::parse(open({{"sandbox", script.dump()}})["sandbox"].get<std::string>());
+    Json saved = Json::parse(place["sandbox"].get<std::string>());
+    saved["behavior_level"] = 3;  // that of the release whose links state none
+    EXPECT_EQ(reopened, saved);
     script.erase("version");
     script["topics"][0][0].erase(6);  // version 1 cannot send by hand
     EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], of_release_0_2.dump());
