@@ -411,7 +411,7 @@ void MainWindow::setBlank(bool blank) {
 
 void MainWindow::openFile() {
     auto* dialog = new QFileDialog(this, workspace_.say("Open scenario or trace"), QString(),
-                                   u"*.yaml *.yml *.trace"_s);
+                                   u"*.yaml *.yml *.trace *.json"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::openPath);
