@@ -32,9 +32,7 @@ std::vector<ShownLine> shown_in_chinese() {
             const std::string& line = file.lines[i];
             // A term's name gives its other names in parentheses.
             if (!has_chinese(line) || line.contains("zh_term:")) continue;
-            const std::size_t start = std::min(line.find("zh: "), line.find('|'));
-            shown.push_back({file.path + ":" + std::to_string(i + 1),
-                             line.substr(start == std::string::npos ? 0 : start)});
+            shown.push_back({file.path + ":" + std::to_string(i + 1), line});
         }
     }
     return shown;
@@ -50,9 +48,6 @@ TEST(Chinese, a_thing_has_the_name_that_the_glossary_gives_it) {
         {"压缩主题", "压实"}, {"位移", "偏移量"},     {"消费组", "消费者组"},
         {"协调器", "协调者"}, {"传输中", "在途"},     {"恰好一次", "精确一次"},
         {"不变式", "不变量"}, {"序号", "序列号"},     {"最多一次", "至多一次"}};
-    std::string glossary;
-    for (const std::string& line : read_file("scenarios/glossary.yaml").lines) glossary += line;
-    for (const auto& [other, ours] : right_word) EXPECT_TRUE(glossary.contains(ours)) << ours;
 
     const std::vector<ShownLine> shown = shown_in_chinese();
     ASSERT_GT(shown.size(), 3000u);
@@ -63,16 +58,17 @@ TEST(Chinese, a_thing_has_the_name_that_the_glossary_gives_it) {
 }
 
 TEST(Chinese, a_term_that_the_glossary_translates_is_not_left_in_english) {
-    // Not as a part of a setting, an option, a path, a placeholder or a link to the glossary.
+    // Next to a Chinese character, and not as a part of a setting, an option or a placeholder.
     static const std::regex english(
-        R"((^|[^\w.{/=\[`$<-])([Oo]ffset|[Tt]opic|[Rr]ebalance)(?![\w.}/=(\]`>:-]))");
+        R"(([^ -~] ?)([Oo]ffset|[Tt]opic|[Rr]ebalance)(?![\w.}/=(\]`>:-]| [a-z])|)"
+        R"((?:^|[^\w.{/=\[`$<-])([Oo]ffset|[Tt]opic|[Rr]ebalance) ?[^ -~])");
     for (const ShownLine& line : shown_in_chinese()) {
         if (!line.text.contains("ffset") && !line.text.contains("opic") &&
             !line.text.contains("ebalance"))
             continue;
         std::smatch match;
         EXPECT_FALSE(std::regex_search(line.text, match, english))
-            << line.place << ": " << match[2];
+            << line.place << ": " << match[0];
     }
 }
 

@@ -200,6 +200,7 @@ std::string to_text(const Scan& scan, const TextOptions& options) {
                              : start + styled(row.cells.back(), style_of(*row.verdict));
         text += &row == &table.back() ? "\n\n" : "\n";
     }
+    bool has_saved = false;
     for (const SummaryItem& item : summary_items(scan, options)) {
         const bool is_error = item.level == Problem::Level::error;
         text += styled(item.place + ": ", "1") + styled(item.title, is_error ? "1;31" : "33") +
@@ -208,14 +209,17 @@ std::string to_text(const Scan& scan, const TextOptions& options) {
             text +=
                 say("  Fix: ") + styled(fmt::format("{}", fmt::join(item.fixes, "; ")), "1") + "\n";
         for (const std::string& advice : item.advice) text += "  " + core::printable(advice) + "\n";
+        has_saved |= !item.replay.empty();
         if (!item.replay.empty()) text += say("  Replay: ") + core::printable(item.replay) + "\n";
     }
     if (!text.ends_with("\n\n")) text += "\n";
     for (const std::string& line : closing_lines(scan, options.verbose))
         text += core::printable(line) + "\n";
     if (!options.verbose)
-        return text + say("Details: add {}-v. Counterexamples: add --save FOLDER.\n",
-                          std::string(scan.units.size() > 1 ? "--unit NAME " : ""));
+        return text + say(has_saved
+                              ? msg("Details: add {}-v.\n")
+                              : msg("Details: add {}-v. Counterexamples: add --save FOLDER.\n"),
+                          scan.units.size() > 1 ? "--unit NAME " : "");
     for (const UnitAudit& one : scan.audits)
         text += "\n" + styled(fmt::format("== {} {}", one.unit, say.list(one.topics)), "1") + "\n" +
                 to_text(one.audit, options.color);

@@ -78,7 +78,8 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"broker-session", {}, {Scope::broker, "broker.session.timeout.ms"},
      msg("broker-{broker} was fenced only when its session expired ({setting})"), only_delays},
     {"replica-lag", {}, {Scope::broker, "replica.lag.time.max.ms"},
-     msg("broker-{removed} stayed in the ISR until it had lagged too long ({setting})"), only_delays},
+     msg("broker-{removed} stayed in the ISR until it had lagged too long ({setting})"),
+     only_delays},
     {"no-controller", {}, {},
      msg("Without {node}, no majority of the controllers was running, so no leader or ISR "
       "could change"), only_delays},
@@ -147,7 +148,8 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"overtaken", {}, {Scope::producer, "max.in.flight.requests.per.connection"},
      msg("While {node} retried the earlier record, the later one was written")},
     {"two-partitions", {}, {},
-     msg("The records went to different partitions, and Kafka keeps order only within a partition")},
+     msg("The records went to different partitions, and Kafka keeps order only "
+         "within a partition")},
     {"no-key", {}, {},
      msg("The records have no key, so nothing keeps them in one partition")},
     {"retried-elsewhere", {}, {},
@@ -189,7 +191,8 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"two-groups", {}, {},
      msg("{node} has the same side effect, but does not share a group and its offsets")},
     {"read-in-a-copy", {}, {},
-     msg("{node} got the record again in {partition}, whose offsets are not those of the original")},
+     msg("{node} got the record again in {partition}, whose offsets are not those "
+         "of the original")},
     {"worked-after-revoke", {}, {},
      msg("{node} went on processing its queued records after it had lost {partition}")},
     {"two-owners", {}, {},
@@ -233,7 +236,8 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"out-of-range", {}, {Scope::consumer, "auto.offset.reset"},
      msg("Offset {from} was not in the log, so {node} moved to offset {to} ({setting})")},
     {"commit-without-epoch", {}, {},
-     msg("The committed offset had no leader epoch, so {node} could not find where the log had been "
+     msg("The committed offset had no leader epoch, so {node} could not find where the log "
+         "had been "
       "truncated")},
     {"seek", {}, {},
      msg("{node} set its position to offset {to}")},

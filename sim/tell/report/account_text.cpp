@@ -290,8 +290,8 @@ std::string guarantee_reason(const GuaranteeRow& row, const Account& account,
         parts.push_back(say("except for what the scenario expects of {}",
                             fmt::format("{}", fmt::join(row.exceptions, ", "))));
     else if (row.status == Status::held && !row.configured.given)
-        parts.push_back(
-            say("not guaranteed, because {}", in_words(row.configured, say.language())));
+        parts.push_back(say(msg("after it has held", "not guaranteed, because {}"),
+                            in_words(row.configured, say.language())));
     if (row.status == Status::held) add_left_out(row, say, parts);
     return fmt::format("{}", fmt::join(parts, say("; ")));
 }
