@@ -2,7 +2,7 @@
 // Everything the window can be told to do, in one table: menus, keys, the command palette and the
 // help page are made of it, so that none can know a command that another does not.
 
-#include "sim/language/catalog.h"
+#include "gui/engine/text.h"
 
 #include <QAction>
 #include <QKeySequence>

@@ -85,8 +85,7 @@ bool concerns_link(const ActiveFault& active, std::string_view a, std::string_vi
     return false;
 }
 
-/// `this Produce request`, in both languages.
-/// An act's title in every language: `pattern` with the name of the message that it acts on.
+/// An act's title in every language. `what` names its message, as in `this Produce request`.
 Text title_about(Translatable pattern, const Text& what) {
     Text title;
     for (const auto& [language, name] : what.by_language)

@@ -1,5 +1,6 @@
 // Lessons that lie beside the library: a file, a folder, a course of one's own.
 
+#include "sim/language/speech.h"
 #include "sim/scenario/document.h"
 #include "sim/session/library.h"
 #include "sim/teach/lesson/model/load.h"

@@ -1,6 +1,7 @@
 #include "sim/teach/lesson/play/controller.h"
 
 #include "core/base/assert.h"
+#include "sim/language/speech.h"
 #include "sim/teach/lesson/challenge/challenge.h"
 #include "sim/teach/lesson/play/solution.h"
 #include "sim/teach/lesson/play/staging.h"

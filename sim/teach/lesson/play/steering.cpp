@@ -1,7 +1,7 @@
 #include "sim/teach/lesson/play/steering.h"
 
 #include "core/base/printable.h"
-#include "sim/language/catalog.h"
+#include "sim/language/speech.h"
 #include "sim/scenario/differences.h"
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/play/setting_names.h"

@@ -102,7 +102,7 @@ std::map<std::string, std::string> course_files(const Library& library, Site& si
         const Lesson* lesson = library.find(id);
         if (lesson == nullptr) continue;
         ++(lesson->lab ? site.labs : site.lessons);
-        for (const std::string_view language : course_languages)
+        for (const std::string_view language : page_languages)
             files[page_name(id, language)] = forwarding_page(language, "lesson=" + id);
         if ((lesson->is_own || lesson->lab) && own.try_emplace(lesson->path, own.size()).second)
             bundle[fmt::format("course/{}.yaml", own.size())] = published_text(lesson->path);

@@ -3,10 +3,14 @@
 
 #include <fmt/format.h>
 
+#include <array>
 #include <string>
 #include <string_view>
 
 namespace brokerscope::sim::lesson {
+
+/// The script of a recorded page has its own texts, in these languages only.
+inline constexpr std::array<std::string_view, 2> page_languages = {"en", "zh"};
 
 inline std::string home_of(std::string_view language) {
     return language == "zh" ? "zh.html" : "index.html";

@@ -48,7 +48,7 @@ public:
         }
         // Keep the old home pages: new ones would link to pages that were not written.
         if (!site_.errors.empty()) return std::move(site_);
-        for (const std::string_view language : course_languages)
+        for (const std::string_view language : page_languages)
             put(home_of(language), course_to_html(title(language), language, course(language)));
         return std::move(site_);
     }
@@ -68,7 +68,7 @@ private:
             return;
         }
         const Lesson* next = library_.next(lesson.id);
-        for (const std::string_view language : course_languages) {
+        for (const std::string_view language : page_languages) {
             PagePlace place{.id = lesson.id,
                             .home = home_of(language),
                             .other_language = page_name(lesson.id, other_than(language)),
