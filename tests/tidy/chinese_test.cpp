@@ -26,13 +26,15 @@ struct ShownLine {
 /// definitions.
 std::vector<ShownLine> shown_in_chinese() {
     std::vector<ShownLine> shown;
-    for (const SourceFile& file : read_tree({"sim", "scenarios"}, {".po", ".in", ".yaml"})) {
+    for (const SourceFile& file :
+         read_tree({"sim", "scenarios"}, {".po", ".cpp", ".in", ".yaml"})) {
         if (file.path == "scenarios/search.yaml") continue;  // what people type; never shown
         for (std::size_t i = 0; i < file.lines.size(); ++i) {
             const std::string& line = file.lines[i];
+            if (!has_chinese(line)) continue;
             // A term's name gives its other names in parentheses.
-            if (!has_chinese(line) || line.contains("zh_term:")) continue;
-            shown.push_back({file.path + ":" + std::to_string(i + 1), line});
+            const std::size_t end = line.contains("zh_term:") ? line.find("（") : line.size();
+            shown.push_back({file.path + ":" + std::to_string(i + 1), line.substr(0, end)});
         }
     }
     return shown;

@@ -103,10 +103,14 @@ TEST(Displays, are_as_large_as_the_windows_pictures) {
     }
 }
 
-TEST(Clipping, every_command_has_a_name) {
+TEST(Clipping, every_command_has_words_in_both_languages) {
     ScriptedWindow it;
-    for (const gui::Command& command : it.window.commands().all())
+    for (const gui::Command& command : it.window.commands().all()) {
         EXPECT_FALSE(command.name.english.empty()) << qPrintable(command.id);
+        // That one names each language in its own words.
+        if (command.id == QLatin1String("language")) continue;
+        EXPECT_NE(command.name.in("zh"), command.name.english) << qPrintable(command.id);
+    }
 }
 
 TEST(Clipping, every_control_has_a_name_for_a_screen_reader) {
