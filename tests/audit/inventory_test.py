@@ -207,6 +207,28 @@ def test_a_mistake_in_the_audit_file_has_its_place(audit, text, message):
     assert "brokerscope.audit.yaml:" in error
 
 
+@pytest.mark.parametrize(
+    ("entry", "first", "second"),
+    [
+        ("settings: {acks: %s}", "1", "all"),
+        ("library: %s", "librdkafka", "java"),
+        ("log: %s", "shop/a.log", "shop/b.log"),
+    ],
+)
+def test_a_repeated_entry_must_not_contradict_an_earlier_one(audit, entry, first, second):
+    line = "applications: {shop: {" + entry + "}}\n"
+    log = "INFO ProducerConfig values:\n\tacks = -1\n"
+    audit.write({"shop/application.properties": SAFE, "shop/a.log": log, "shop/b.log": log})
+    audit.write({"brokerscope.audit.yaml": line % second})
+    once = audit.rows("." + GATE)["shop"]["verdict"]
+    audit.write({"brokerscope.audit.yaml": line % second + line % second})
+    assert audit.rows("." + GATE)["shop"]["verdict"] == once
+    audit.write({"brokerscope.audit.yaml": line % first + line % second})
+    error = audit("." + GATE, code=2)
+    assert "brokerscope.audit.yaml:2:" in error
+    assert "an earlier entry for this row has another value" in error
+
+
 def test_sarif_has_what_github_reads(audit):
     for name in ["accepted", "ignore-everywhere", "assigned-replicas"]:
         write(audit, name)

@@ -78,8 +78,7 @@ private:
         } else if (part.key == "log" && statement.is_application) {
             read_log(part, statement);
         } else if (part.key == "library" && statement.is_application) {
-            statement.library = find_library_versions(part.text);
-            if (statement.library == nullptr) fail(part, "choose one of " + library_ids());
+            read_library(part, statement);
         } else if (part.key == "settings") {
             if (is_map(part, "Kafka's settings, or {}")) read_settings(part, statement);
         } else if (part.key == "accept") {
@@ -91,12 +90,29 @@ private:
         }
     }
 
+    /// If the last value won, an appended line could hide an unsafe one above it.
+    void fail_as_contradiction(const YamlNode& at) {
+        fail(at, "an earlier entry for this row has another value; keep the one that is in use");
+    }
+
+    void read_library(const YamlNode& part, Statement& statement) {
+        const LibraryVersions* library = find_library_versions(part.text);
+        if (library == nullptr)
+            fail(part, "choose one of " + library_ids());
+        else if (statement.library != nullptr && statement.library != library)
+            fail_as_contradiction(part);
+        else
+            statement.library = library;
+    }
+
     void read_log(const YamlNode& part, Statement& statement) {
         const Document* log = project_.include(path_from(document_.path, part.text));
         if (log == nullptr)
             fail(part, "there is no such file in the audited folder");
         else if (log->syntax != Document::Syntax::log)
             fail(part, "that file has no \"ProducerConfig values:\" or \"ConsumerConfig values:\"");
+        else if (!statement.log.empty() && statement.log != log->path)
+            fail_as_contradiction(part);
         else
             statement.log = log->path;
     }
@@ -107,7 +123,11 @@ private:
         for (const YamlNode& one : part.children) {
             if (one.text.empty() || one.text == "VALUE" || one.text.contains("${"))
                 fail(one, "write the value that is in use");
+            const std::optional<Setting> earlier = extract(settings, one.key);
             reading_.add(settings, one.key, one.entry(one.key));
+            const Setting* stated = find_setting(settings, one.key);
+            if (earlier && stated != nullptr && stated->value != earlier->value)
+                fail_as_contradiction(one);
         }
     }
 
