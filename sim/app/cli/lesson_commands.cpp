@@ -349,8 +349,10 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
                         {"recorded", app.empty()}});
     } else if (!common.quiet) {
         print_row(fmt::format(
-            "Wrote {} lessons{} in two languages ({:.0f} MB). {}", site.lessons,
-            site.labs == 0 ? "" : fmt::format(" and {} labs", site.labs),
+            "Wrote {} lesson{}{} in two languages ({:.0f} MB). {}", site.lessons,
+            site.lessons == 1 ? "" : "s",
+            site.labs == 0 ? ""
+                           : fmt::format(" and {} lab{}", site.labs, site.labs == 1 ? "" : "s"),
             static_cast<double>(site.bytes) / 1e6,
             app.empty() ? fmt::format("Open {}/index.html", folder)
                         : fmt::format("Put {0} on a web server, or try it with: python3 -m "
