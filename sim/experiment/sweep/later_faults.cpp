@@ -67,7 +67,8 @@ std::string with_brokers_in_order(std::string_view text, const std::vector<scena
     };
     std::string renamed;
     while (!text.empty()) {
-        const auto length = std::ranges::find_if_not(text, is_in_name) - text.begin();
+        const auto length =
+            static_cast<std::size_t>(std::ranges::find_if_not(text, is_in_name) - text.begin());
         const std::string_view word = text.substr(0, std::max<std::size_t>(length, 1));
         const auto broker = std::ranges::find(all, word, &scenario::Broker::id);
         renamed += broker == all.end()

@@ -41,7 +41,7 @@ scene::DrawList Screen::frame(const scene::Theme& theme, std::string_view langua
                           : screen.draw(theme, tongue, size);
     };
     if (sandbox_.now() != animated_) motion_.cut();
-    const std::uint64_t zoom = state_.zoom.transform([](int one) { return one + 1; }).value_or(0);
+    const auto zoom = static_cast<std::uint64_t>(state_.zoom.value_or(-1) + 1);
     return motion_.frame(painter_(*this), core::hash_step(state_.topic, zoom));
 }
 
