@@ -53,6 +53,7 @@ class GoSuite(Suite):
     workers: int = 4
     has_offline_tests: bool = True
     env: Mapping[str, str] = field(default_factory=dict)
+    omitted: tuple[str, ...] = ()
 
     @property
     def source(self) -> Path:
@@ -73,7 +74,8 @@ class GoSuite(Suite):
 
     def tests(self) -> list[str]:
         text = "".join(file.read_text() for file in (self.source / self.package).glob(self.files))
-        return sorted(re.findall(r"^func (Test\w+)\(\w+ \*testing\.T\)", text, re.MULTILINE))
+        found = re.findall(r"^func (Test\w+)\(\w+ \*testing\.T\)", text, re.MULTILINE)
+        return sorted(test for test in found if test not in self.omitted)
 
     def run(self, test: str, seconds: int) -> Result:
         """One process for each test, so that a panic fails only that test. Without a PATH, no test
@@ -131,9 +133,6 @@ class Sarama(GoSuite):
         "TestFuncTxnProduceWithBrokerFailure",
     )
 
-    def tests(self) -> list[str]:
-        return [test for test in super().tests() if test not in self.NEED_FAULTS]
-
     def run(self, test: str, seconds: int) -> Result:
         with ThreadingHTTPServer(("127.0.0.1", 0), NoProxies) as server:
             threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
@@ -163,11 +162,16 @@ SUITES = [
         workers=1,
         has_offline_tests=False,
         env={"KAFKA_VERSION": "4.1.2"},
+        omitted=Sarama.NEED_FAULTS,
     ),
     GoSuite(
         "kafka-go",
         "github.com/segmentio/kafka-go@v0.4.51",
         Layout(1, settings={"message.max.bytes": "200000000"}),
         env={"KAFKA_VERSION": "4.1.2"},
+        # Their reader joins a group while its topic is being created, and gets no partitions. It
+        # joins again only if the topic is still missing when its partition watcher starts. They
+        # therefore pass or fail by chance, on Kafka too.
+        omitted=("TestConsumerGroupWithGroupTopicsSingle", "TestConsumerGroupWithTopic"),
     ),
 ]
