@@ -3,6 +3,7 @@
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/play/marks.h"
 #include "sim/teach/lesson/play/progress_json.h"
+#include "sim/tell/report/csv_field.h"
 
 #include <fmt/format.h>
 
