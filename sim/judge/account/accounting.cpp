@@ -28,7 +28,7 @@ void describe_work(const Sections& sections, const Section& section, AccountEntr
                             [](const auto& progress) { return progress.commits.empty(); });
 }
 
-AccountEntry entry_of(const Sections& sections, const Section& section, bool expects_order) {
+AccountEntry entry_of(const Sections& sections, const Section& section, bool judges_order) {
     const Evidence& evidence = sections.evidence;
     AccountEntry entry{.topic = section.topic, .reader = section.reader};
     describe_work(sections, section, entry);
@@ -46,7 +46,7 @@ AccountEntry entry_of(const Sections& sections, const Section& section, bool exp
             count_record(entry.redelivered, evidence, record);
     });
     entry.ends[std::to_underlying(RecordEnd::once)].records = {};
-    if (expects_order || entry[RecordEnd::repeated].count > 0) {
+    if (judges_order || entry[RecordEnd::repeated].count > 0) {
         if (section.workers.empty()) judge_last_writes(evidence, section.partitions, entry);
         for (const ReaderEnds* worker : section.workers)
             if (!worker->is_real())
@@ -85,11 +85,12 @@ ChecksAndAccount check_and_account(const Judgement& judgement, const RunRecord& 
         .expects_key_order = judgement.expected.contains(check_name(Check::order_key)),
         .expects_total_order = judgement.expected.contains(check_name(Check::order_global)),
         .details = list != nullptr ? &details : nullptr};
+    // A key that is out of order can end with an outdated value, whatever the scenario expects.
+    const bool judges_order = options.expects_key_order || options.expects_total_order ||
+                              checks.at(check_name(Check::order_key)).found > 0;
     Account account;
     for (const Section& section : sections.all())
-        if (section.entry != SIZE_MAX)
-            account.push_back(entry_of(sections, section,
-                                       options.expects_key_order || options.expects_total_order));
+        if (section.entry != SIZE_MAX) account.push_back(entry_of(sections, section, judges_order));
     Effects effects = effects_of(sections, account, options);
     if (list != nullptr) {
         list_records({sections, run, checks, effects, details}, *list);

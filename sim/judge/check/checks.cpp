@@ -320,7 +320,8 @@ std::vector<std::vector<Reading>> Evidence::all_readings_of(
         const PartitionIndex partition = deleted == former.end() ? known->second : deleted->second;
         readings[partition].push_back({.offset = batch.base_offset,
                                        .count = batch.count,
-                                       .batch_offset = batch.base_offset,
+                                       .batch_offset = batch.base_offset - batch.index,
+                                       .index = batch.index,
                                        .content = batch.content,
                                        .event = batch.event});
     }

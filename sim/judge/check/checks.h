@@ -152,6 +152,7 @@ struct Unread {
     std::int32_t count = 0;
     trace::ContentHash content;
     trace::EventId event = trace::no_event;  ///< that let it go
+    std::int32_t index = 0;                  ///< of its first record in the batch
 };
 
 /// A client that writes a row of its own for every record that it sends to a topic.

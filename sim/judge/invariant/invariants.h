@@ -263,9 +263,9 @@ private:
             core::no_leader_epoch;  ///< the last in which a leader came without all of it
         core::Offset clean_to{0};   ///< the latest end of a compaction
         trace::EventId clean_since = trace::no_event;
-        core::Offset kept_from{0};                    ///< where the latest log begins
-        trace::EventId kept_since = trace::no_event;  ///< that let go what lies before
-        std::vector<TracedLog::Batch> let_go_before;  ///< by a log that was replaced since
+        core::Offset kept_from{0};                      ///< where the latest log begins
+        std::map<core::Offset, trace::EventId> starts;  ///< each `kept_from`, and what set it
+        std::vector<TracedLog::Batch> let_go_before;    ///< by a log that was replaced since
         std::int32_t min_insync_replicas = 1;
         bool unclean_elections = false;
         bool is_deleted = false;        ///< with its topic, which has not come back

@@ -17,9 +17,16 @@ std::vector<Unread> Invariants::let_go() const {
     for (const auto& [partition, model] : models_)
         for (const TracedLog::Batch& batch : model.canonical.batches()) {
             if (batch.base >= model.kept_from) break;
-            const core::Offset end = std::min(batch.end(), model.kept_from);
-            found.push_back({partition, batch.base, static_cast<std::int32_t>(end - batch.base),
-                             batch.content, model.kept_since});
+            // DeleteRecords can remove a batch in several steps.
+            auto start = model.starts.upper_bound(batch.base);
+            for (core::Offset from = batch.base; from < batch.end() && start != model.starts.end();
+                 ++start) {
+                const core::Offset end = std::min(batch.end(), start->first);
+                found.push_back({partition, from, static_cast<std::int32_t>(end - from),
+                                 batch.content, start->second,
+                                 static_cast<std::int32_t>(from - batch.base)});
+                from = end;
+            }
         }
     return found;
 }

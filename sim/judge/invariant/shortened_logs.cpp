@@ -66,7 +66,7 @@ void Invariants::on(const trace::Event& event, const trace::LogStartAdvanced& fa
     model.forgets_producers = true;
     if (fact.log_start_offset <= model.kept_from) return;
     model.kept_from = fact.log_start_offset;
-    model.kept_since = event.id;
+    model.starts.emplace(model.kept_from, event.id);
 }
 
 /// Replicas are compacted at times of their own: what was is compared no more.

@@ -20,6 +20,48 @@ RunPtr screen_input(const std::string& name) {
         scenario::load_file(library_folder() + "/../tests/inputs/files/screen/" + name).value());
 }
 
+TEST(Harms, a_key_is_outdated_even_if_no_order_is_expected) {
+    scenario::Scenario story = library_run("flow-retry-topic")->scenario();
+    story.expect = {};
+    const RunPtr run = Recording::make(story);
+    EXPECT_EQ(std::ranges::count(run->harms(), Harm::Kind::outdated, &Harm::kind), 1);
+}
+
+TEST(Harms, each_record_is_removed_when_the_log_start_passes_it) {
+    const RunPtr run = library_run("retention-replay");
+    std::vector<std::int64_t> seconds;
+    for (const Harm& harm : run->harms())
+        if (harm.kind == Harm::Kind::removed) seconds.push_back(harm.time.ns / core::seconds(1).ns);
+    EXPECT_THAT(seconds, testing::ElementsAre(7, 8, 9));
+}
+
+TEST(Harms, a_batch_can_be_removed_in_steps) {
+    const RunPtr run = Recording::make(scenario::load(R"(
+scenario: steps
+title: A batch is deleted in two steps
+cluster: {brokers: 1, topics: {orders: {partitions: 1}}}
+clients:
+  shop: {producer: {acks: all, linger.ms: 100}, send: {topic: orders, count: 4, every: 1ms}}
+  audit:
+    instances: 0
+    consumer: {group.id: audit, auto.offset.reset: earliest}
+    subscribe: orders
+faults:
+  - {at: 1s, do: {delete-records: {partition: orders/0, before: 1}}}
+  - {at: 2s, do: {delete-records: {partition: orders/0, before: 3}}}
+  - {at: 3s, do: {scale: {client: audit, instances: 1}}}
+expect: {}
+)",
+                                                      "steps")
+                                           .value());
+    std::vector<std::pair<std::int64_t, std::int64_t>> removed;  // the record and the second
+    for (const Harm& harm : run->harms())
+        if (harm.kind == Harm::Kind::removed)
+            removed.emplace_back(harm.record.number.value, harm.time.ns / core::seconds(1).ns);
+    EXPECT_THAT(removed,
+                testing::UnorderedElementsAre(std::pair(1, 1), std::pair(2, 2), std::pair(3, 2)));
+}
+
 void check_scores(std::size_t every) {
     const std::vector<LibraryEntry> entries = list_library(library_folder());
     for (std::size_t i = 0; i < entries.size(); i += every) {
