@@ -57,6 +57,12 @@ TEST(BusinessRecords, a_retry_group_repairs_a_failure_but_not_the_order) {
                 HasSubstr("key-order violated: 1 key ends with an outdated value (shop/3"));
 }
 
+TEST(BusinessRecords, a_key_that_two_groups_leave_outdated_counts_without_an_expectation) {
+    const JudgedRun run(account_sample("retry-group-comes-last"), "--set 'expect={}'");
+    EXPECT_EQ(run.json.at("verdict"), "as-expected");
+    EXPECT_EQ(run.json.at("effects").at(0).value("stale_keys", 0), 1) << run.json.at("effects");
+}
+
 TEST(BusinessRecords, an_inbox_makes_up_for_a_processor_but_not_exactly_once) {
     EXPECT_EQ(effects_in("processor-then-inbox"), "as-expected; charge once=10");
     EXPECT_THAT(report_on("processor-then-inbox"), HasSubstr("4 processed more than once"));

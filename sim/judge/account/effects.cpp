@@ -294,15 +294,12 @@ private:
         }
     }
 
-    /// The order checks look at one group, and so do the entries.
+    /// The order checks look at one group, and so do the entries. So nothing tells beforehand
+    /// whether a key is outdated, and this compares the effects whatever the scenario expects.
     void count_shared_order() {
         const auto source = std::ranges::find_if(
             plan_.direct, [](const RowSource& one) { return one.section->entry != SIZE_MAX; });
         if (source == plan_.direct.end()) return;
-        const bool is_expected = options_.expects_key_order || options_.expects_total_order;
-        if (!is_expected && entry_.sum[RecordEnd::repeated].count == 0 &&
-            options_.details == nullptr)
-            return;
         const std::vector<RecordEffect> effects = effects_in_order(evidence_, details_->workers);
         judge_last_effects(evidence_, effects, entry_.sum);
         add_keys(Kind::stale_keys, *source, entry_.sum.stale_keys);
