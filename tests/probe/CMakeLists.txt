@@ -19,7 +19,8 @@ endforeach()
 list(SORT sources)
 list(TRANSFORM sources PREPEND ${PROJECT_SOURCE_DIR}/)
 write_gathered(gathered ${CMAKE_CURRENT_BINARY_DIR}/gathered 100 ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/hash_probe.cpp)
-list(APPEND gathered ${PROJECT_BINARY_DIR}/sim/session/checkout.cpp)
+list(APPEND gathered ${PROJECT_BINARY_DIR}/sim/session/checkout.cpp
+     ${PROJECT_BINARY_DIR}/sim/language/compiled_catalogs.cpp)
 list(JOIN precompiled_headers "\n#include " includes)
 file(CONFIGURE OUTPUT common.h CONTENT "#include ${includes}\n")
 
