@@ -21,6 +21,18 @@ bool is_deposed(trace::Name broker, trace::Partition partition, const Incidents&
            std::ranges::max(known->second, {}, &Leadership::epoch).node != broker;
 }
 
+/// A leader has taken a later batch as the producer's first, although an earlier leader may have
+/// written the ones before it.
+bool is_overtaken(trace::Partition partition, core::ProducerId producer, trace::EventId since,
+                  const Incidents& incidents) {
+    const auto breaks = incidents.sequence_breaks.find(partition);
+    return breaks != incidents.sequence_breaks.end() &&
+           std::ranges::any_of(breaks->second, [&](const SequenceBreak& one) {
+               return one.kind == SequenceBreak::Kind::first_batch_overtaken &&
+                      one.producer_id == producer && one.event >= since;
+           });
+}
+
 }  // namespace
 
 void RenumberingFinder::on_written(const trace::Event& event, const trace::BatchAppended& batch,
@@ -28,10 +40,12 @@ void RenumberingFinder::on_written(const trace::Event& event, const trace::Batch
     if (batch.role != trace::Role::leader || batch.producer_id == core::no_producer_id) return;
     const Producer producer{batch.partition, batch.producer_id};
     const Numbers numbers{batch.producer_epoch, batch.base_sequence};
-    Written& written = written_.try_emplace(producer, Written{numbers, numbers}).first->second;
+    Written& written =
+        written_.try_emplace(producer, Written{numbers, numbers, event.id}).first->second;
     if (written.first.epoch != numbers.epoch) {
         written_before_.insert_or_assign({producer, written.first.epoch}, written);
         written.first = numbers;
+        written.since = event.id;
     } else if (batch.control) {
         return;  // a marker has no sequence number
     }
@@ -48,7 +62,9 @@ void RenumberingFinder::on_out_of_order(const trace::Event& event,
     const Producer producer{refused.partition, refused.producer_id};
     const auto written = written_.find(producer);
     if (written == written_.end() || refused.base_sequence > written->second.last.sequence) return;
-    if (refused.base_sequence < written->second.first.sequence)
+    if (refused.base_sequence < written->second.first.sequence ||
+        is_overtaken(refused.partition, refused.producer_id, written->second.since,
+                     circumstances.incidents))
         gap_in_[producer] = written->second.first.epoch;
     // A deposed leader can lack earlier batches that its successor has acknowledged.
     if (is_deposed(event.node, refused.partition, circumstances.incidents))

@@ -33,6 +33,7 @@ private:
     struct Written {
         Numbers first;
         Numbers last;
+        trace::EventId since;  ///< that wrote `first`
     };
 
     void on_written(const trace::Event& event, const trace::BatchAppended& batch,
