@@ -20,7 +20,14 @@ cluster:
 clients:
   shop:
     rack: west
-    producer: {acks: all, delivery.timeout.ms: 30s, request.timeout.ms: 5s}
+    producer:
+      acks: all
+      delivery.timeout.ms: 30s
+      request.timeout.ms: 5s
+      # While a client connects to a failed broker, it asks no other for the new leader (NetworkClient.leastLoadedNode).
+      # With the defaults, that can outlast the delivery timeout, however many sites there are.
+      socket.connection.setup.timeout.ms: 1s
+      reconnect.backoff.ms: 1s
     send: {topic: orders, count: 8, every: 1s, key: customer-1, value: "order {n}"}
 faults:
   - {at: 3500ms, do: {power-loss: rack(east)}, for: 60s}
