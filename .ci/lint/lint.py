@@ -18,9 +18,9 @@ from other_systems import aim_at, system_of
 # Files that existed in this release are checked only where they change.
 RELEASE = "7c202b3"
 # Whatever has not changed since then has been linted before.
-LAST_RELEASE = "4fb680fc"
+LAST_RELEASE = "4d70437d"
 # Samples that earlier releases left, which must stay exactly as they are.
-FROZEN = (f"tests/compat/{RELEASE}/", "tests/compat/9b65f67/", "tests/compat/4fb680f/")
+FROZEN = tuple(f"tests/compat/{commit}/" for commit in ("9b65f67", "4fb680f", "4d70437"))
 
 
 def main() -> int:

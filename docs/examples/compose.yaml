@@ -2,7 +2,7 @@
 # other containers to kafka:9092. Those can wait with `depends_on: {kafka: {condition: service_healthy}}`.
 services:
   kafka:
-    image: brokerscope:0.4.0
+    image: brokerscope:0.5.0
     pull_policy: never
     command: >-
       serve --data kafka

@@ -25,14 +25,14 @@ add_executable(released_story 7c202b3/released_story.cpp 7c202b3/released_compar
 target_link_libraries(released_story PRIVATE brokerscope::session)
 add_test(NAME compat.library.story
          COMMAND released_story ${CMAKE_CURRENT_SOURCE_DIR}/7c202b3/dup-lost-response.yaml)
-add_test(NAME compat.stored_formats
-         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_formats.py
-                 $<TARGET_FILE:brokerscope> ${CMAKE_CURRENT_SOURCE_DIR}/9b65f67)
-add_test(NAME compat.stored_formats.4fb680f
-         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_formats.py
-                 $<TARGET_FILE:brokerscope> ${CMAKE_CURRENT_SOURCE_DIR}/4fb680f)
-set_tests_properties(compat.library.story compat.stored_formats compat.stored_formats.4fb680f
-                     PROPERTIES LABELS compat TIMEOUT 600)
+set_tests_properties(compat.library.story PROPERTIES LABELS compat TIMEOUT 600)
+
+foreach(release 9b65f67 4fb680f 4d70437)
+    add_test(NAME compat.stored_formats.${release}
+             COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_formats.py
+                     $<TARGET_FILE:brokerscope> ${CMAKE_CURRENT_SOURCE_DIR}/${release})
+    set_tests_properties(compat.stored_formats.${release} PROPERTIES LABELS compat TIMEOUT 600)
+endforeach()
 
 # Each release's own library tests, built the way library_user is: ./dev test --all releases
 foreach(release 7c202b3 9b65f67 4fb680fc)

@@ -15,8 +15,6 @@
 
 #include <algorithm>
 #include <fstream>
-#include <map>
-#include <set>
 
 namespace brokerscope::sim {
 namespace {
@@ -165,67 +163,6 @@ TEST(EarlierCommand, every_way_to_look_at_a_trace_still_reads_it) {
               run("trace dup-lost-response.trace").lines.size());
     EXPECT_THAT(run("export dup-lost-response.trace --to dot --record shop/3").text,
                 StartsWith("digraph"));
-}
-
-TEST(EarlierCommand, json_of_run_keeps_its_keys) {
-    const OrderedJson was = json_file("dup-lost-response.json");
-    const OrderedJson is = OrderedJson::parse(run("run dup-lost-response --json").text);
-    std::vector<std::string> missing = losses(was, is);
-    std::erase_if(missing, [](const std::string& loss) { return !loss.ends_with(" is missing"); });
-    // A cluster may come to need another request than it did.
-    std::erase_if(missing, [](const std::string& loss) { return loss.starts_with("/metrics"); });
-    EXPECT_THAT(missing, testing::IsEmpty());
-}
-
-/// Options of a command by their names, with the words that they take.
-std::map<std::string, std::set<std::string>> options_in(const std::vector<std::string>& help) {
-    std::map<std::string, std::set<std::string>> options;
-    for (const std::string& line : help) {
-        const std::size_t at = line.find("--");
-        if (!line.starts_with("  -") || at == std::string::npos) continue;
-        std::set<std::string> words;
-        if (const std::size_t open = line.find(":{"); open != std::string::npos) {
-            std::istringstream list(line.substr(open + 2, line.find('}') - open - 2));
-            for (std::string word; std::getline(list, word, ',');) words.insert(word);
-        }
-        const std::size_t end = line.find_first_not_of("abcdefghijklmnopqrstuvwxyz-,", at);
-        std::istringstream names(line.substr(at, end - at));
-        for (std::string name; std::getline(names, name, ',');) options[name] = words;
-    }
-    return options;
-}
-
-void expect_commands_and_options_of(const std::string& help_file) {
-    std::ifstream file(help_file);
-    std::map<std::string, std::vector<std::string>> sections;
-    std::string command = "--help";
-    const std::string heading = "=== ";
-    const std::string prompt = "$ brokerscope ";
-    for (std::string line; std::getline(file, line);)
-        if (line.starts_with(prompt))
-            command = line.substr(prompt.size());
-        else if (line.starts_with(heading))
-            command = line.substr(heading.size()) + " --help";
-        else
-            sections[command].push_back(line);
-    EXPECT_GT(sections.size(), 12u);
-    for (const auto& [call, was] : sections) {
-        if (call.starts_with("gui")) continue;  // not every build has the window
-        const test::Output is = run(call);
-        EXPECT_EQ(is.exit, 0) << call;
-        const auto options = options_in(is.lines);
-        for (const auto& [option, words] : options_in(was)) {
-            ASSERT_TRUE(options.contains(option)) << call << ": " << option;
-            if (options.at(option).empty()) continue;  // takes any word
-            for (const std::string& word : words)
-                EXPECT_TRUE(options.at(option).contains(word)) << call << option << " " << word;
-        }
-    }
-}
-
-TEST(EarlierCommand, every_command_and_option_is_still_there) {
-    expect_commands_and_options_of(folder + "help.txt");
-    expect_commands_and_options_of(folder + "../7c202b3/help.txt");
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ using Versions = CommandFolder;
 TEST_F(Versions, this_build_does_not_have_the_number_of_a_release) {
     const std::string version = run("--version | cut -d ' ' -f 2").lines.at(0);
     const std::string releases = read(source_path("docs/releases.md"));
-    ASSERT_THAT(releases, HasSubstr("| 0.3.0 | `"));
+    ASSERT_THAT(releases, HasSubstr("| 0.4.0 | `"));
     EXPECT_THAT(releases, Not(HasSubstr("| " + version + " | `")))
         << "raise the version in CMakeLists.txt";
 }

@@ -80,6 +80,13 @@ await runTests(site, {
     })
   },
 
+  'the links of release 4d70437 open with their faults': async () => {
+    const links = fs.readFileSync(`${root}/tests/compat/4d70437/sandbox/links.txt`, 'utf8')
+    const [built, shared, continued] = links.trim().split('\n')
+    for (const [link, state] of [[built, /crashed/], [shared, /isolated/], [continued, /crashed/]])
+      await site.visit(link, desktop, page => described(page, 'node:broker-1', state))
+  },
+
   'a finger crashes a broker and adds another': () => site.visit('', phone, async page => {
     await press(page, 'button:crash')
     await described(page, 'button:crash', /selected/)
