@@ -223,17 +223,15 @@ if(BROKERSCOPE_TESTS)
 endif()
 
 # What other projects link (docs/reference/library.md).
-include(.cmake/forwarding_headers.cmake)
 function(brokerscope_part name)
     add_library(brokerscope_${name} INTERFACE)
     add_library(brokerscope::${name} ALIAS brokerscope_${name})
     target_link_libraries(brokerscope_${name} INTERFACE ${ARGN})
-    target_include_directories(brokerscope_${name} INTERFACE ${forwarding_folder})
     target_compile_features(brokerscope_${name} INTERFACE cxx_std_23)
 endfunction()
 brokerscope_part(core core_broker core_controller core_producer core_consumer)
 brokerscope_part(world sim_world_node)
-brokerscope_part(session sim_session sim_teach_actions sim_session_inspect sim_experiment_explain sim_compat)
+brokerscope_part(session sim_session)
 
 if(EMSCRIPTEN)
     add_subdirectory(gui/web)

@@ -15,7 +15,6 @@ foreach(module
         teach/actions teach/playback teach/problems teach/document teach/viewer teach/search
         teach/lesson/model teach/lesson/challenge teach/lesson/play
         teach/lesson/publish teach/lesson/lint teach/sandbox/model teach/sandbox/screen
-        app/web app/bench app/cli
-        compat)
+        app/web app/bench app/cli)
     add_subdirectory(${module})
 endforeach()

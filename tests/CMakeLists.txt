@@ -17,6 +17,9 @@ configure_file(support/paths.cpp.in paths.cpp @ONLY)
 add_library(test_paths STATIC ${CMAKE_CURRENT_BINARY_DIR}/paths.cpp)
 target_include_directories(test_paths PUBLIC ${PROJECT_BINARY_DIR}/include/tests)
 
+add_library(synthetic_run STATIC support/synthetic_run.cpp)
+target_link_libraries(synthetic_run PUBLIC core_trace test_paths PRIVATE brokerscope_flags)
+
 # ./dev test --rest runs the tests with the label `waits` in a second CTest, which keeps its logs in this folder.
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/waiting/CTestTestfile.cmake
      CONTENT "subdirs(../tests)\n")

@@ -342,7 +342,6 @@ private:
     Done trust_step();
     void begin_scan();
     Done open_segments(const std::vector<std::string>& names);
-    Done enter_segment();
     Done scan_step();
     bool accept(const BatchView& batch);
     Done meet_snapshot();

@@ -50,7 +50,6 @@ public:
     bool is_closed() const { return !bytes_.empty(); }
     /// No record more: full, or closed.
     bool is_full() const { return full_ || is_closed(); }
-    void set_full() { full_ = true; }
 
     /// Makes it idempotent, before or after it was closed; changes the bytes in the latter case.
     void set_producer(ProducerIdAndEpoch producer, Sequence base_sequence);

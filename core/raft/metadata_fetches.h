@@ -1,5 +1,5 @@
 #pragma once
-// Fetches of the metadata log: what one asks, whether it may be answered, and those that wait.
+// Fetches of the metadata log: those that wait for new records.
 
 #include "core/env/network.h"
 #include "core/protocol/fetch.h"
@@ -25,29 +25,11 @@ struct ParkedFetch {
     RaftFetch request = {};
 };
 
-/// The outcome of looking at a request: a fetch to be answered from the log, or an answer that
-/// needs none of it (an error, a divergence).
-struct LookedAt {
-    std::optional<ParkedFetch> fetch;
-    FetchResponse refusal;
-};
-
-/// This and `fetch_response` serve a log that is written without a `Raft`.
-/// Pre: `log.become_leader(leader)` has succeeded.
-LookedAt look_at_fetch(const FetchRequest& request, const MetadataLog& log, BrokerId leader,
-                       std::string_view cluster_id);
-
-/// The answer to `fetch` as the log is now; empty if nothing is new.
-std::expected<FetchResponse, LogError> fetch_response(const ParkedFetch& fetch,
-                                                      const MetadataLog& log, BrokerId leader);
-
 /// Those that wait: at most one a connection.
 class MetadataFetches {
 public:
     void park(ParkedFetch fetch) { parked_.insert_or_assign(fetch.connection, std::move(fetch)); }
     void forget(ConnectionId connection) { parked_.erase(connection); }
-    /// Takes those that wait below `log_end`, in the order of their connections.
-    std::vector<ParkedFetch> take_below(Offset log_end);
     std::vector<ParkedFetch> take_with_news(const Raft& raft);
     std::vector<ParkedFetch> take_due(Instant now);
     /// Instant::never() if none waits.

@@ -162,14 +162,6 @@ std::expected<ReadResult, LogError> MetadataLog::read(Offset from, std::int64_t 
         {.start = from, .max_bytes = bytes_max, .end = log_end_offset(), .min_one = true});
 }
 
-std::optional<EpochEnd> MetadataLog::find_divergence(Offset offset, LeaderEpoch epoch) const {
-    const Offset end = log_end_offset();
-    if (offset == log_->log_start_offset() && offset <= end) return std::nullopt;
-    const LogPosition ours = end_of_epoch(epoch);
-    if (ours.epoch == epoch && offset <= ours.end) return std::nullopt;
-    return EpochEnd{ours.epoch, ours.end};
-}
-
 std::expected<void, LogError> MetadataLog::append_fetched(BytesView batches) {
     const auto appended = log_->append_as_follower(batches);
     if (!appended) return std::unexpected(appended.error());

@@ -78,9 +78,6 @@ public:
     LeaderEpoch epoch() const;
     [[nodiscard]] std::expected<ReadResult, LogError> read(Offset from,
                                                            std::int64_t bytes_max) const;
-    /// Where a follower's log, whose last record before `offset` is of `epoch`, leaves ours;
-    /// nothing if it is a part of ours (KIP-595).
-    std::optional<EpochEnd> find_divergence(Offset offset, LeaderEpoch epoch) const;
 
     /// Where to cut when the leader says that its `theirs.epoch` ends at `theirs.end`.
     Offset truncation_point(EpochEnd theirs) const;

@@ -27,12 +27,6 @@ std::string_view to_string(Codec codec) {
     return index < codec_names.size() ? codec_names[index] : "unknown";
 }
 
-std::optional<Codec> codec_from(std::string_view name) {
-    for (std::size_t i = 0; i < codec_names.size(); ++i)
-        if (codec_names[i] == name) return static_cast<Codec>(i);
-    return std::nullopt;
-}
-
 std::string_view to_string(BatchFault fault) {
     switch (fault) {
         case BatchFault::truncated: return "the bytes end inside the batch";

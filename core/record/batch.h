@@ -32,7 +32,6 @@ namespace brokerscope::core {
 enum class Codec : std::uint8_t { none = 0, gzip = 1, snappy = 2, lz4 = 3, zstd = 4 };
 /// Kafka's name: `none`, `gzip`, `snappy`, `lz4`, `zstd`.
 std::string_view to_string(Codec codec);
-std::optional<Codec> codec_from(std::string_view name);
 
 enum class TimestampType : std::uint8_t { create_time = 0, log_append_time = 1 };
 

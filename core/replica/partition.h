@@ -269,11 +269,6 @@ public:
                                                    bool from_follower) const;
     /// Start of the log, as ListOffsets(earliest) tells.
     std::expected<Offset, ErrorCode> earliest_offset(LeaderEpoch current_epoch) const;
-    /// The first committed record at or after `time`; (-1, -1) if there is none.
-    std::expected<TimedOffset, ErrorCode> offset_for_time(LeaderEpoch current_epoch, WallTime time);
-    /// The first of the records with the largest timestamp (KIP-734); (-1, -1) if there is none, or
-    /// as long as it is not committed.
-    std::expected<TimedOffset, ErrorCode> offset_of_max_time(LeaderEpoch current_epoch);
     /// The log begins at `before` from now on; -1: at the high watermark. Returns where that is.
     /// Errors: NOT_LEADER_OR_FOLLOWER, OFFSET_OUT_OF_RANGE, KAFKA_STORAGE_ERROR, and
     /// POLICY_VIOLATION for a topic that is only compacted.

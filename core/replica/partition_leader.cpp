@@ -300,16 +300,6 @@ std::expected<TimedOffset, ErrorCode> Partition::list_offset(LeaderEpoch current
     return query == OffsetsQuery::latest ? TimedOffset{.offset = end} : TimedOffset{};
 }
 
-std::expected<TimedOffset, ErrorCode> Partition::offset_for_time(LeaderEpoch current_epoch,
-                                                                 WallTime time) {
-    const OffsetsQuery query{std::max<std::int64_t>(time.value, 0)};
-    return list_offset(current_epoch, query, OffsetsAsker::consumer);
-}
-
-std::expected<TimedOffset, ErrorCode> Partition::offset_of_max_time(LeaderEpoch current_epoch) {
-    return list_offset(current_epoch, OffsetsQuery::max_timestamp, OffsetsAsker::consumer);
-}
-
 std::expected<Offset, ErrorCode> Partition::delete_records(Offset before) {
     if (!is_leader()) return std::unexpected(check_epoch(no_leader_epoch));
     if (log_.config().compacted && !log_.config().deletes)

@@ -7,7 +7,6 @@ brokerscope_library(gui/app QT
         main_window.cpp
         opener.cpp
         options.cpp
-        retired_controls.cpp
         script.cpp
         start.cpp
         ui_dump.cpp

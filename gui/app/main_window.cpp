@@ -186,16 +186,14 @@ void MainWindow::makePanels() {
     bytes_ = new BytesPanel(workspace_, this);
     search_ = new SearchPanel(workspace_, this);
     side_ = tabs(u"sidePanel"_s);
-    // Scripts know the tabs by the order in which they were released.
-    for (const auto& [page, number] :
-         {std::pair<QWidget*, int>(problems_, 2), {inspector_, 0}, {follow_, 1}})
-        side_->tabBar()->setTabData(side_->addTab(page, QString()), number);
+    side_->addTab(problems_, QString());
+    side_->addTab(inspector_, QString());
+    side_->addTab(follow_, QString());
     bottom_ = tabs(u"bottomPanel"_s);
     bottom_->addTab(events_, QString());
     bottom_->addTab(verdict_, QString());
     bottom_->addTab(bytes_, QString());
-    // Scripts know the tab of a comparison, which comes after it, as the fourth.
-    bottom_->tabBar()->setTabData(bottom_->addTab(search_, QString()), bottom_always);
+    bottom_->addTab(search_, QString());
     bottom_->hide();
     for (QWidget* page : std::initializer_list<QWidget*>{problems_, inspector_, follow_, events_,
                                                          verdict_, bytes_, search_}) {

@@ -122,9 +122,6 @@ public:
     void noteRecent(const QString& path);
     /// Shows all of the run, its end and its verdict.
     void revealAll();
-    /// If the run still stands on the problem that it opened on, shows its start and all of its
-    /// partitions instead.
-    void leaveOpeningProblem();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -2,7 +2,6 @@
 
 #include "gui/app/main_window.h"
 #include "gui/app/options.h"
-#include "gui/app/retired_controls.h"
 #include "gui/app/ui_dump.h"
 #include "gui/engine/literal_text.h"
 #include "gui/engine/save_file.h"
@@ -17,7 +16,6 @@
 #include <QApplication>
 #include <QMenu>
 #include <QPainter>
-#include <QRegularExpression>
 #include <QScrollArea>
 #include <QTabBar>
 #include <QTabWidget>
@@ -95,10 +93,6 @@ QString Script::step(const QString& line) {
     if (command.isEmpty() || command.startsWith(u'#')) return {};
     const QString verb = command.section(u' ', 0, 0);
     const QString rest = command.section(u' ', 1).trimmed();
-    // Scripts of earlier releases move on from the start of a run, and expect to see all of it.
-    static const QRegularExpression moves(
-        u"^(seek|step|key (Space|Right|E)$|click button:(play|on|forward)$)"_s);
-    if (moves.match(command).hasMatch()) window_.leaveOpeningProblem();
     QString why;
     if (verb == u"click"_s || verb == u"double"_s || verb == u"menu"_s || verb == u"drag"_s)
         why = pointing(verb, rest);
@@ -162,9 +156,7 @@ std::optional<Script::Target> Script::findTab(const QString& name) {
         if (holder == nullptr || holder->objectName() != tabs) continue;
         QTabBar* bar = holder->tabBar();
         const int number = name.section(colon, 1).toInt();
-        for (int tab = 0; tab < bar->count(); ++tab)
-            if ((bar->tabData(tab).isValid() ? bar->tabData(tab).toInt() : tab) == number)
-                return Target{bar, bar->tabRect(tab).center()};
+        if (number >= 0 && number < bar->count()) return Target{bar, bar->tabRect(number).center()};
     }
     return std::nullopt;
 }
@@ -208,20 +200,9 @@ QString Script::pointing(const QString& verb, const QString& rest) {
     const QString more = whole_line ? QString() : rest.section(u' ', 1).trimmed();
     if (verb == u"menu"_s) return menu(name, more);
     if (verb == u"drag"_s) return drag(name, more);
-    // Scripts of earlier releases click controls that are now behind "More controls".
-    if (SandboxPage* sandbox = window_.sandbox(); sandbox != nullptr && !find(name))
-        sandbox->reveal(fromQt(name));
     const std::optional<Target> target = find(whole_line ? rest : name);
-    // They also click buttons that are now only commands.
-    if (QAction* command = window_.commands().find(name.section(colon, 1));
-        !target && command != nullptr &&
-        (name.startsWith(u"button:"_s) || name.startsWith(u"widget:"_s))) {
-        command->trigger();
-        return {};
-    }
-    if (!target && clickRetired(window_, name)) return {};
     if (!target) return u"there is no %1 on the screen"_s.arg(rest);
-    // A list may have grown since the script was written.
+    // A person would scroll to it.
     if (qobject_cast<QAbstractButton*>(target->widget) != nullptr)
         for (QWidget* outer = target->widget; outer != nullptr; outer = outer->parentWidget())
             if (auto* area = qobject_cast<QScrollArea*>(outer))
@@ -239,7 +220,6 @@ QString Script::pointing(const QString& verb, const QString& rest) {
 }
 
 QString Script::menu(const QString& target, const QString& act) {
-    if (compareWithPreset(window_, target, act)) return {};
     const std::optional<Target> at = find(target);
     if (!at) return u"there is no %1 on the screen"_s.arg(target);
     input_.click(*at->widget, at->at, Qt::RightButton);

@@ -14,9 +14,6 @@
 // (an object's name), `row:TABLE:N`, `tab:TABS:N`, or `text:LABEL` of a button. Time passes only
 // where a line says so, by frames of a sixtieth of a second, so that two runs show the same. A `#`
 // begins a comment. `expect` and `refuse` look for a text anywhere on the screen.
-//
-// A run opens on its first problem. If a script then first seeks, steps or plays, it does so from
-// the start of the run, with all partitions and the inspector in view.
 
 #include "gui/app/simulated_input.h"
 

@@ -40,9 +40,7 @@ void MainWindow::connectComparison() {
             comparison_->second(), [this] { return comparison_->position(); },
             comparison_->firstTitle(), comparison_->secondTitle());
         const bool starts = comparing && bottom_->count() == bottom_always;
-        if (starts)
-            bottom_->tabBar()->setTabData(
-                bottom_->addTab(differences_, workspace_.say("Differences")), bottom_always - 1);
+        if (starts) bottom_->addTab(differences_, workspace_.say("Differences"));
         if (!comparing && bottom_->count() > bottom_always) {
             bottom_->removeTab(bottom_always);
             fits_differences_ = false;

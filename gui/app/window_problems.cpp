@@ -85,12 +85,4 @@ bool MainWindow::pressOnStage(const QString& entity) {
     return false;
 }
 
-void MainWindow::leaveOpeningProblem() {
-    if (!open() || !problems_->isAsOpened()) return;
-    problems_->stayHere();
-    workspace_.playback()->toStart();
-    world_->setStaging({});
-    if (sideShown(Side::problems)) showSide(Side::inspector);
-}
-
 }  // namespace brokerscope::gui

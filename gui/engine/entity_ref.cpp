@@ -235,11 +235,7 @@ bool concerns(const trace::Event& event, const EntityRef& entity) {
 }
 
 std::string nodeId(std::string_view node) { return fmt::format("node:{}", node); }
-std::string linkId(std::string_view a, std::string_view b) {
-    return fmt::format("link:{}~{}", std::min(a, b), std::max(a, b));
-}
 std::string messageId(trace::MessageId message) { return fmt::format("message:{}", message.value); }
-std::string eventId(trace::EventId event) { return fmt::format("event:{}", event.value); }
 std::string partitionId(std::string_view partition) {
     return fmt::format("partition:{}", partition);
 }

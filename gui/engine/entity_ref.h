@@ -44,9 +44,7 @@ bool concerns(const trace::Event& event, const EntityRef& entity);
 
 /// Ids of things.
 std::string nodeId(std::string_view node);
-std::string linkId(std::string_view a, std::string_view b);
 std::string messageId(trace::MessageId message);
-std::string eventId(trace::EventId event);
 std::string partitionId(std::string_view partition);
 std::string replicaId(std::string_view partition, std::string_view node);
 std::string groupId(std::string_view group, std::string_view node);

@@ -24,7 +24,6 @@ public:
     /// Pre: the cluster serves. Acts of a person strike it from now on.
     void start();
     void stop();
-    bool isOn() const { return is_on_; }
 
 Q_SIGNALS:
     void toggled(bool is_on);

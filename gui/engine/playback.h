@@ -36,19 +36,15 @@ public:
     bool atEnd() const { return at_end(); }
     bool stepForward() { return step_forward(); }
     bool stepBack() { return step_back(); }
-    bool seekPlace(std::size_t place) { return seek_place(place); }
     bool toStart() { return to_start(); }
     bool toEnd() { return to_end(); }
     bool toCause() { return to_cause(); }
     bool toEffect() { return to_effect(); }
-    void playTo(const Position& stop, double pace = 1) { play_to(stop, pace); }
     double hopSeconds() const { return hop_seconds(); }
     void setHopSeconds(double seconds) { set_hop_seconds(seconds); }
     void defaultSpeed() { default_speed(); }
     void setExpress(bool express) { set_express(express); }
     void setReducedMotion(bool reduced) { set_reduced_motion(reduced); }
-    bool inSlowMotion() const { return in_slow_motion(); }
-    void setHorizon(const Position& horizon) { set_horizon(horizon); }
     void clearHorizon() { clear_horizon(); }
 
 Q_SIGNALS:
@@ -57,7 +53,7 @@ Q_SIGNALS:
     void settling();
     void playingChanged(bool playing);
     void speedChanged();
-    /// The stop of `playTo`.
+    /// The stop of `play_to`.
     void reachedStop();
 
 private:

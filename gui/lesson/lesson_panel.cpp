@@ -199,12 +199,6 @@ std::optional<QString> LessonPanel::addSavedAnswers(const std::string& text) {
     return workspace_.say("The saved answers were added to yours.");
 }
 
-void LessonPanel::eraseProgress() {
-    progress_ = {};
-    QFile::remove(progressFile());
-    Q_EMIT progressChanged();
-}
-
 void LessonPanel::readAgain() {
     const std::size_t step = player_ ? player_->step() : 0;
     useOwn(own_);

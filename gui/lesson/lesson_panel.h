@@ -43,7 +43,6 @@ public:
     void useOwn(const QString& path);
     const QString& own() const { return own_; }
     const lesson::Progress& progress() const { return progress_; }
-    void eraseProgress();
     /// Adds the answers of an answer file, and returns a sentence about it for the student. Nothing
     /// if `text` is no answer file.
     std::optional<QString> addSavedAnswers(const std::string& text);

@@ -1,7 +1,7 @@
 #include "gui/panels/comparison.h"
 
 #include "gui/engine/text.h"
-#include "sim/teach/actions/other_settings.h"
+#include "sim/teach/actions/other_variant.h"
 #include "sim/tell/scene/parting.h"
 
 #include <algorithm>
@@ -46,14 +46,6 @@ void Comparison::withBranch(int branch) {
 void Comparison::withRun(const RecordingPtr& second, const QString& title) {
     again_ = [this] { stop(); };
     use(second, title);
-}
-
-void Comparison::withSettings(const std::vector<std::string>& sets, const QString& title) {
-    make(
-        [sets](const sim::Recording& first, const JobControl& control) {
-            return sim::with_settings(first, sets, control.asker());
-        },
-        title, workspace_.say("This setting is not valid for this scenario."));
 }
 
 void Comparison::make(const Recipe& recipe, const QString& title, const QString& complaint) {

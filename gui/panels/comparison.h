@@ -28,8 +28,6 @@ public:
     void withBranch(int branch);
     /// With a run that is already made. An action in the first run ends this comparison.
     void withRun(const RecordingPtr& second, const QString& title);
-    /// With the same run under other settings (sim/teach/actions/other_settings.h), called `title`.
-    void withSettings(const std::vector<std::string>& sets, const QString& title);
     void stop();
 
     bool comparing() const { return second_ != nullptr; }

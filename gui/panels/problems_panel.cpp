@@ -28,7 +28,7 @@ ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent)
     rows->addWidget(scroll_, 1);
 
     connect(&workspace_, &Workspace::opened, this, [this] {
-        goes_there_ = is_new_ = true;
+        goes_there_ = true;
         left_at_ = workspace_.playback()->position();
         listing_.reset();
         list();
@@ -37,7 +37,7 @@ ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent)
          {&Workspace::closed, &Workspace::revealsChanged, &Workspace::languageChanged})
         connect(&workspace_, signal, this, &ProblemsPanel::list);
     connect(&workspace_, &Workspace::branchChanged, this, [this] {
-        goes_there_ = is_new_ = false;
+        goes_there_ = false;
         list();
     });
     connect(&workspace_, &Workspace::moved, this, &ProblemsPanel::markStep);
@@ -50,7 +50,7 @@ ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent)
 
 void ProblemsPanel::setActive(bool is_active) {
     if (std::exchange(is_active_, is_active) == is_active) return;
-    goes_there_ = is_new_ = false;
+    goes_there_ = false;
     list();
 }
 
@@ -58,10 +58,6 @@ void ProblemsPanel::goToFirst() {
     goes_there_ = true;
     left_at_ = workspace_.playback()->position();
     goThere();
-}
-
-bool ProblemsPanel::isAsOpened() const {
-    return is_new_ && goes_there_ && problems_ && workspace_.playback()->position() == left_at_;
 }
 
 void ProblemsPanel::list() {
@@ -110,7 +106,6 @@ void ProblemsPanel::choose(std::optional<std::size_t> problem, const std::string
     problems_->choose(problem, record);
     workspace_.playback()->pause();
     goes_there_ = true;
-    is_new_ = false;
     left_at_ = workspace_.playback()->position();
     goThere();
     diagnose();
@@ -121,7 +116,7 @@ bool ProblemsPanel::press(const std::string& entity) {
                                             workspace_.playback()->position().event))
         return false;
     // What was clicked must stay under the pointer.
-    goes_there_ = is_new_ = false;
+    goes_there_ = false;
     diagnose();
     return true;
 }
@@ -193,7 +188,7 @@ void ProblemsPanel::runFix(bool compares) {
          start = problems_->replay_start(),
          landmarks = problems_->landmarks()](const RecordingPtr& fixed) {
             job_ = 0;
-            goes_there_ = is_new_ = false;
+            goes_there_ = false;
             showOnStage();
             fill();
             if (compares) {

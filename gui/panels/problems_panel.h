@@ -30,8 +30,6 @@ public:
     void stayHere() { goes_there_ = false; }
     /// Moves to the first problem of the current branch, once it is listed.
     void goToFirst();
-    /// Whether the cursor and the stage are as the panel has set them for a new run.
-    bool isAsOpened() const;
     /// Shows what a count or a harmed record stands for. False: `entity` is neither.
     bool press(const std::string& entity);
     /// Opens the problem that has this finding, if there is one.
@@ -91,7 +89,6 @@ private:
     bool was_pinned_ = false;
     /// The cursor follows the chosen problem, as long as it stays at `left_at_`.
     bool goes_there_ = false;
-    bool is_new_ = false;
     Position left_at_;
 };
 

@@ -173,7 +173,7 @@ void ProblemsPanel::addSteps(QBoxLayout& column, const sim::Diagnosis& diagnosis
         line->addWidget(clock);
         line->addWidget(wrapped(toQt(step.text), {}, button), 1);
         connect(button, &QPushButton::clicked, this, [this, event = step.event] {
-            goes_there_ = is_new_ = false;
+            goes_there_ = false;
             showOnStage();
             workspace_.playback()->seek(event);
             markStep();

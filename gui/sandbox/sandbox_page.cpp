@@ -105,12 +105,6 @@ void SandboxPage::connectPointer() {
     });
 }
 
-void SandboxPage::reveal(std::string_view entity) {
-    if (screen_.state().shows_all_controls || !placeOf(entity).isEmpty()) return;
-    press("button:more");
-    if (placeOf(entity).isEmpty()) press("button:more");
-}
-
 SandboxPage::~SandboxPage() = default;
 
 void SandboxPage::setManualTime(bool manual) {

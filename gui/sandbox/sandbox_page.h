@@ -36,8 +36,6 @@ public:
     void open(sim::sandbox::SavedSandbox saved);
     /// Stores the sandbox in the settings for the next start, except in a scripted window.
     void keep();
-    /// Opens the further controls if `entity` is among them.
-    void reveal(std::string_view entity);
 
 Q_SIGNALS:
     void told(const QString& message);

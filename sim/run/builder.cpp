@@ -108,7 +108,7 @@ std::vector<core::Voter> voters_of(const scenario::Scenario& scenario) {
 }
 
 bool has_security(const scenario::Cluster& cluster) {
-    return cluster.fixes.has(core::BehaviorLevel::release_0_3) && cluster.has_outside_apis;
+    return cluster.fixes.has(core::BehaviorLevel::release_0_3);
 }
 
 /// The groups of APIs that ApiVersions lists. The size of a response decides its timing, so each

@@ -11,8 +11,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <tuple>
-#include <utility>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -32,25 +30,6 @@ public:
     /// log has lost its leader since.
     std::vector<Difference> differences(const CommittedOffsets& answered) const;
 
-    // `compare` returned strings in release 0.1.0, and `Difference`s in 0.2.0, so its result has to
-    // pass for both. It is defined in sim/compat. New code calls `differences`.
-    struct Compared : std::string, Difference {
-        template <std::size_t index>
-        auto& get() {
-            return std::get<index>(std::tie(what, deposed));
-        }
-        template <std::size_t index>
-        const auto& get() const {
-            return std::get<index>(std::tie(what, deposed));
-        }
-    };
-    struct Comparison : std::vector<Compared> {
-        operator std::vector<std::string>() const;
-        operator std::vector<Difference>() const;
-        bool operator==(const std::vector<std::string>& sentences) const;
-    };
-    Comparison compare(const CommittedOffsets& answered) const;
-
 private:
     World& world_;
     const Invariants& invariants_;
@@ -60,12 +39,3 @@ private:
 };
 
 }  // namespace brokerscope::sim
-
-// For `auto& [what, deposed]`.
-template <>
-struct std::tuple_size<brokerscope::sim::CommittedAudit::Compared>
-    : std::integral_constant<std::size_t, 2> {};
-template <std::size_t index>
-struct std::tuple_element<index, brokerscope::sim::CommittedAudit::Compared>
-    : std::tuple_element<index,
-                         std::pair<std::string, std::optional<brokerscope::core::trace::Name>>> {};

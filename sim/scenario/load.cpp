@@ -119,9 +119,7 @@ core::BehaviorLevel read_behavior_level(const ShapedValue& stated, const LoadOpt
                                         "upgrade, or remove the key to run with level {}",
                                         stated.integer(), number_of(core::current_behavior_level)));
     }
-    if (options.has_defaults_of_0_1_0) return core::BehaviorLevel::release_0_1;
-    return options.has_settings_of_0_2_0 ? core::BehaviorLevel::release_0_2
-                                         : options.behavior_level;
+    return options.behavior_level;
 }
 
 /// All of a document but its variants. What is wrong with it goes to `diagnostics`.

@@ -21,9 +21,6 @@ struct LoadOptions {
     /// The text comes from a trace. Release 0.1.0 ran files with an unclosed quote, and its traces
     /// must still open, with the meaning that they had.
     bool is_from_trace = false;
-    /// For callers of earlier releases: the same as a `behavior_level` of 1, and of 2.
-    bool has_defaults_of_0_1_0 = false;
-    bool has_settings_of_0_2_0 = false;
     /// Of the file that stored the text. It applies unless the text has its own `behavior.level`.
     core::BehaviorLevel behavior_level = core::current_behavior_level;
 };

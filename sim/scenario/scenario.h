@@ -85,9 +85,6 @@ struct Cluster {
     std::int16_t transaction_version = 2;  ///< the feature level; 2 is part 2 of KIP-890
     /// Of separate controllers, if it differs from `config`. Read it through role_settings.h.
     std::optional<Settings> controller_config = {};
-    /// For callers of release 0.3.0: false turns off SASL, ACLs and users, as a behavior level
-    /// below 3 does.
-    bool has_outside_apis = true;
     std::map<std::string, Settings> groups = {};  ///< the settings of single groups
     /// How many brokers boot with the cluster.
     std::size_t initial_brokers() const;

@@ -18,30 +18,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-/// A definition is named after its shape's description. Other schemas may refer to these names, so
-/// a shape whose description has been reworded keeps the name that was released.
-constexpr std::pair<std::string_view, std::string_view> released_names[] = {
-    {"an end condition", "an-end"},
-    {"a disk profile", "a-disk-s-profile"},
-    {"the CPU settings", "processing-times"},
-    {"a send entry", "an-entry-of-send"},
-    {"a processing time", "a-time-of-processing"},
-    {"the error policy", "what-follows-a-failure"},
-    {"the processing settings", "processing"},
-    {"a database table", "a-table-of-orders"},
-    {"a message filter", "a-filter-of-messages"},
-    {"an error code", "an-error"},
-    {"a crash at a disk operation", "a-death-at-an-operation-of-the-disk"},
-    {"a clock skew", "a-wrong-clock"},
-    {"a clock drift", "a-clock-that-runs-fast-or-slow"},
-    {"an offset reset", "new-offsets-of-a-group"},
-    {"the initial display", "what-is-on-screen-at-first"},
-    {"a step's display", "what-is-on-screen-now"},
-    {"a chart", "a-figure-of-several-runs"},
-    {"the allowed actions", "what-may-be-done"},
-    {"the practical advice", "what-helps-at-work"},
-};
-
 /// Shapes with keys are defined once under their name and referred to; so the format may contain
 /// itself.
 class SchemaWriter {
@@ -71,8 +47,6 @@ private:
         std::string name;
         const std::string_view what = shape.what.substr(0, shape.what.find(','));
         for (const char c : what) name += (c >= 'a' && c <= 'z') ? c : '-';
-        for (const auto& [description, released] : released_names)
-            if (description == what) name = released;
         const auto is_taken = [&](const std::string& candidate) {
             return std::ranges::any_of(names_,
                                        [&](const auto& n) { return n.second == candidate; });

@@ -155,12 +155,6 @@ bool changes_nothing(ConfigRole role, const Settings& settings, std::string_view
 
 }  // namespace
 
-std::vector<std::string_view> setting_names(ConfigRole role) {
-    std::vector<std::string_view> names;
-    for (const core::ConfigKey& key : core::config_table(role)) names.push_back(key.name);
-    return names;
-}
-
 std::expected<std::string, std::string> normalize_setting(ConfigRole role, std::string_view name,
                                                           std::string_view text) {
     const core::ConfigKey* key = core::find_config(role, name);

@@ -13,9 +13,6 @@
 
 namespace brokerscope::sim::scenario {
 
-/// All of the role's names, modelled or not.
-std::vector<std::string_view> setting_names(core::ConfigRole role);
-
 /// Kafka's text for `text` (durations become milliseconds, sizes bytes), or what is wrong with it:
 /// an unknown name, one that is not modelled yet, an impossible value.
 std::expected<std::string, std::string> normalize_setting(core::ConfigRole role,

@@ -234,8 +234,8 @@ TEST_F(CommandLine, a_trace_is_kept_and_replays) {
     const Output same = run("replay a.trace");
     EXPECT_EQ(same.exit, 0) << same.text;
     EXPECT_TRUE(same.text.starts_with("replay matches")) << same.text;
-    EXPECT_EQ(run("trace a.trace --follow shop/3").lines,
-              run("trace dup-lost-response --follow shop/3").lines);
+    EXPECT_EQ(run("trace a.trace --record shop/3").lines,
+              run("trace dup-lost-response --record shop/3").lines);
 }
 
 TEST_F(CommandLine, a_damaged_trace_is_read_up_to_the_damage) {
@@ -276,15 +276,6 @@ TEST_F(CommandLine, serve_refuses_before_it_begins_what_would_fail_in_the_end) {
 }
 
 TEST_F(CommandLine, both_spellings_of_an_option_do_the_same) {
-    const Output life = run("trace dup-lost-response --record shop/3 --until 100ms");
-    EXPECT_GT(life.lines.size(), 5U);
-    EXPECT_EQ(life.text, run("trace dup-lost-response --follow shop/3 --to 100ms").text);
-    for (const std::string option : {"--trace", "--record"}) {
-        const std::string file = option.substr(2) + ".trace";
-        EXPECT_EQ(
-            run(std::string("serve --for 10ms ").append(option).append(" ").append(file)).exit, 0);
-        EXPECT_EQ(run("replay " + file).exit, 0) << option;
-    }
     for (const std::string option : {"--exactly-once", "--effectively-once"})
         EXPECT_NE(run("crash-test " + option + " nonsense -- true").text.find("--exactly-once"),
                   std::string::npos);

@@ -68,7 +68,7 @@ TEST_F(SavedFiles, what_is_not_in_a_run_is_said_and_not_left_empty) {
     says("trace good.yml --node shpo", 2,
          "brokerscope: the run has no node \"shpo\", did you mean \"shop\"?");
     const std::string none = "brokerscope: the run has no record shop/99; it has shop/1 to shop/5";
-    says("trace good.yml --follow shop/99", 2, none);
+    says("trace good.yml --record shop/99", 2, none);
     says("export good.yml --to dot --record shop/99", 2, none);
     EXPECT_EQ(run("export good.yml --to dot --record shop/5").exit, 0);
     EXPECT_EQ(run("trace good.yml --node world").exit, 0);

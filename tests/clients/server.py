@@ -18,7 +18,7 @@ class Server:
         self.errors = folder / "server.txt"
         command = [brokerscope, "serve", scenario, "--control-stdio"]
         if self.trace:
-            command += ["--record", self.trace]
+            command += ["--trace", self.trace]
         with self.errors.open("w") as errors:
             self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                             stderr=errors, encoding="utf-8")

@@ -54,7 +54,7 @@ std::vector<std::string> losses(const OrderedJson& was, const OrderedJson& is) {
     return found;
 }
 
-/// By `serve --record`: librdkafka, without idempotence, has lost an answer.
+/// By `serve --trace`: librdkafka, without idempotence, has lost an answer.
 TEST(EarlierRecording, is_explained_with_its_cause_and_without_logs_that_its_programs_never_wrote) {
     const test::Output told = test::run_brokerscope("explain --full 9b0d3f2/real-programs.trace",
                                                     source_path("tests/compat"));
@@ -152,7 +152,7 @@ INSTANTIATE_TEST_SUITE_P(Samples, EarlierTrace,
 test::Output run(const std::string& arguments) { return test::run_brokerscope(arguments, folder); }
 
 TEST(EarlierCommand, every_way_to_look_at_a_trace_still_reads_it) {
-    const test::Output life = run("trace dup-lost-response.trace --follow shop/3");
+    const test::Output life = run("trace dup-lost-response.trace --record shop/3");
     EXPECT_EQ(life.exit, 0);
     EXPECT_THAT(life.text, HasSubstr("record.effect"));
     EXPECT_THAT(run("explain dup-lost-response.trace").text,

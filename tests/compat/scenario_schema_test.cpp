@@ -118,12 +118,5 @@ TEST(EarlierScenarios, whatever_was_accepted_still_is) {
     EXPECT_EQ(loss(was, less), "/settle may no longer be \"none\"");
 }
 
-TEST(EarlierScenarios, reworded_descriptions_do_not_rename_definitions) {
-    const Json definitions = Json::parse(scenario::json_schema())["$defs"];
-    for (const char* name : {"a-disk-s-profile", "an-entry-of-send", "an-entry-of-send-2",
-                             "what-follows-a-failure", "a-wrong-clock", "what-may-be-done"})
-        EXPECT_TRUE(definitions.contains(name)) << name;
-}
-
 }  // namespace
 }  // namespace brokerscope::sim

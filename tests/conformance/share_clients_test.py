@@ -45,7 +45,7 @@ class WithJava(unittest.TestCase):
 
     def serve(self):
         (self.folder / "jobs.yaml").write_text(SCENARIO)
-        arguments = [self.folder / "jobs.yaml", "--record", self.folder / "run.trace"]
+        arguments = [self.folder / "jobs.yaml", "--trace", self.folder / "run.trace"]
         return Brokerscope(PROGRAM, {}, arguments)
 
     def end(self, cluster):

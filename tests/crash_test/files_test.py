@@ -51,7 +51,7 @@ def test_a_trial_that_does_not_fit_is_reported_and_replaces_nothing(command, sta
         pytest.skip("a small file system needs user namespaces")
     old = "out/kill-after-produce-orders-1"
     script = f'mkdir {old}; echo old >{old}/trial.json; "$@"; grep -r "" out >left'
-    options = ["--json", "--only", "trial.json", "--exactly-once", "topic:orders", "--out", "out"]
+    options = ["--json", "--only", "trial.json", "--exactly-once", "topic:orders", "--save", "out"]
     done = command.run(
         *mount, "sh", "-c", script, "-", *start, *options, "--", "python3", "send.py"
     )

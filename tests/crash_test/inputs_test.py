@@ -94,7 +94,7 @@ def test_records_in_a_retry_topic_are_unfinished_work(project, api):
 
 def test_repeating_a_trial_keeps_the_files_of_the_user(project):
     trial = project.trial("fatal-error", "Produce", topic="invoices")
-    words = ["two.yaml", "--out", "out", *trial, "--", "python3", "unchecked.py"]
+    words = ["two.yaml", "--save", "out", *trial, "--", "python3", "unchecked.py"]
     folder = project.failure(*words)["folder"]
     assert project.failure(*words)["folder"] == folder
     remarks = project.write(project.folder / folder / "work" / "remarks.txt", "mine")

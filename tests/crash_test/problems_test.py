@@ -16,7 +16,7 @@ def assert_refused(done, *phrases):
         (["--at-least-once", "invoices", "--", "true"], "expected topic:NAME or cmd:COMMAND"),
         (["--budget", "soon", "--", "true"], "expected a duration"),
         (["--only", "/dev/null", "--", "true"], "not the trial.json"),
-        (["--out", "/dev/null/x", "--", "true"], "cannot write"),
+        (["--save", "/dev/null/x", "--", "true"], "cannot write"),
         (["--", "./no-such-program"], "No such file or directory"),
     ],
 )

@@ -10,7 +10,7 @@ CHARGES = "cmd:ls charges | cut -d. -f1"
 
 
 def test_a_failure_comes_with_all_that_repeats_it(command):
-    options = ["--json", "--junit", "junit.xml", "--out", "it's here", "--exactly-once", CHARGES]
+    options = ["--json", "--junit", "junit.xml", "--save", "it's here", "--exactly-once", CHARGES]
     done = command.crash_test(*options, "--", *command.billing, "commits-first")
     assert done.returncode == 1, done.stderr
     report = json.loads(done.stdout)

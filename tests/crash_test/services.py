@@ -91,7 +91,7 @@ def run(options, program, mode):
             [options.brokerscope, "-q", "--json", "crash-test", "client-orders"]
             + [*CHARGES, *invoices]
             + ["--budget", budget, "--instances", options.instances, "--count", "20"]
-            + ["--out", options.out or temporary, "--", *program, mode],
+            + ["--save", options.out or temporary, "--", *program, mode],
             stdout=subprocess.PIPE,
             check=False,
         )

@@ -37,7 +37,7 @@ TEST_F(OutputFiles, never_overwrite_an_input) {
           "shrink a.yaml --out a.yaml", "sweep a.yaml --junit a.yaml",
           "sweep library --junit library/group/small.yaml", "merge a.json --out a.json",
           "merge a.json --junit a.json", "disk a.yaml --node broker-1 --at 1s --out a.yaml",
-          "serve a.yaml --for 1ms --record a.yaml", "serve a.yaml --for 1ms --ready-file soft"}) {
+          "serve a.yaml --for 1ms --trace a.yaml", "serve a.yaml --for 1ms --ready-file soft"}) {
         const Output output = shell("BROKERSCOPE_SCENARIOS=library brokerscope " + arguments);
         EXPECT_EQ(output.exit, 2) << arguments;
         EXPECT_THAT(output.lines, testing::ElementsAre(HasSubstr("would overwrite the input")))
@@ -52,7 +52,7 @@ TEST_F(OutputFiles, never_overwrite_an_included_file_or_a_tested_program) {
     for (const char* arguments :
          {"run inc.yaml --trace producer.properties", "sweep inc.yaml --junit producer.properties",
           "export inc.yaml --to jsonl --out producer.properties",
-          "serve inc.yaml --for 1ms --record producer.properties",
+          "serve inc.yaml --for 1ms --trace producer.properties",
           "run a.yaml --set 'clients.shop.producer={include: producer.properties}' --trace prod*",
           "audit producer.properties --html producer.properties",
           "crash-test a.yaml --junit send.py -- python3 send.py",
@@ -79,7 +79,7 @@ TEST_F(OutputFiles, two_outputs_cannot_share_a_file) {
     ASSERT_EQ(shell("ln -s new dangling").exit, 0);
     for (const char* arguments :
          {"sweep a.yaml --out new --junit ./new", "sweep a.yaml --out dangling --junit new",
-          "serve --for 1ms --record new --ready-file new"}) {
+          "serve --for 1ms --trace new --ready-file new"}) {
         const Output output = run(arguments);
         EXPECT_EQ(output.exit, 2) << arguments;
         EXPECT_THAT(output.text, HasSubstr("are the same file")) << arguments;
@@ -178,7 +178,7 @@ TEST_F(OutputFiles, a_truncated_trace_gives_no_conclusion) {
     }
     EXPECT_EQ(read("old"), "good");
     EXPECT_EQ(run("trace cut-off.trace").exit, 1);
-    EXPECT_EQ(run("trace cut-off.trace --follow shop/999").exit, 1);
+    EXPECT_EQ(run("trace cut-off.trace --record shop/999").exit, 1);
 }
 
 TEST_F(OutputFiles, explain_warns_of_a_run_that_was_stopped_early) {

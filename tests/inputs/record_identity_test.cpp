@@ -66,7 +66,7 @@ TEST_F(RecordIdentity, equal_bytes_to_two_partitions) {
 )") + worker);
     expect_equal_bytes();
     EXPECT_THAT(named("--kind batch.appended"), testing::UnorderedElementsAre("shop/1", "shop/2"));
-    const std::string life = run("trace s.yaml --follow shop/2").text;
+    const std::string life = run("trace s.yaml --record shop/2").text;
     EXPECT_THAT(life, HasSubstr("jobs/1"));
     EXPECT_THAT(life, Not(HasSubstr("jobs/0")));
     EXPECT_THAT(life, Not(HasSubstr("shop/1")));
@@ -94,8 +94,8 @@ faults:
             EXPECT_THAT(trigger(event, "shop-1/1"),
                         AllOf(HasSubstr("offset 1"), Not(HasSubstr("offset 0"))))
                 << event;
-        EXPECT_EQ(count("--follow shop-2/1 --kind batch.sent"), 1u);
-        EXPECT_EQ(count("--follow shop-2/1 --kind record.effect"), 1u);
+        EXPECT_EQ(count("--record shop-2/1 --kind batch.sent"), 1u);
+        EXPECT_EQ(count("--record shop-2/1 --kind record.effect"), 1u);
     }
 }
 
@@ -111,8 +111,8 @@ faults:
     expect_equal_bytes();
     EXPECT_THAT(named("--kind batch.appended"),
                 ElementsAre("shop/1", "shop/2", "shop/2", "shop/3"));
-    EXPECT_EQ(count("--follow shop/1 --kind record.effect"), 1u);
-    EXPECT_EQ(count("--follow shop/2 --kind record.effect"), 2u);
+    EXPECT_EQ(count("--record shop/1 --kind record.effect"), 1u);
+    EXPECT_EQ(count("--record shop/2 --kind record.effect"), 2u);
     EXPECT_THAT(trigger("batch.appended", "shop/2"),
                 AllOf(HasSubstr("offset 1"), HasSubstr("offset 2"), Not(HasSubstr("offset 0")),
                       Not(HasSubstr("offset 3"))));
@@ -141,9 +141,9 @@ constexpr const char* unclean =
 TEST_F(RecordIdentity, an_offset_that_is_reused_after_a_truncation) {
     scenario(unclean, reused_offset);
     EXPECT_THAT(named("--kind batch.appended"), ElementsAre("shop/1", "kiosk/1", "kiosk/1"));
-    EXPECT_THAT(run("trace s.yaml --follow shop/1 --kind record.effect").lines,
+    EXPECT_THAT(run("trace s.yaml --record shop/1 --kind record.effect").lines,
                 ElementsAre(HasSubstr(" 60.")));
-    EXPECT_THAT(run("trace s.yaml --follow kiosk/1 --kind record.effect").lines,
+    EXPECT_THAT(run("trace s.yaml --record kiosk/1 --kind record.effect").lines,
                 ElementsAre(HasSubstr(" 100.")));
     EXPECT_THAT(trigger("record.effect", "shop/1"),
                 AllOf(HasSubstr(" 60."), Not(HasSubstr(" 100."))));

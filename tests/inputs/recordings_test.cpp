@@ -13,7 +13,7 @@ protected:
     Output while_recording(const std::string& script, const std::string& limits = ":") const {
         return shell(
             "rm -f ready; (" + limits +
-            "; exec brokerscope -q serve a.yaml --for 60s --control c --ready-file ready --record "
+            "; exec brokerscope -q serve a.yaml --for 60s --control c --ready-file ready --trace "
             "r.trace 2>log) & S=$!; while kill -0 $S && ! test -e ready; do sleep 0.02; done; " +
             script + "; wait $S");
     }
@@ -49,7 +49,7 @@ TEST_F(Recordings, the_journal_of_a_killed_server_says_that_it_is_incomplete) {
 TEST_F(Recordings, a_server_that_does_not_start_changes_no_file) {
     write("old.trace", "old");
     for (const std::string file : {"old.trace", "new.trace"})
-        EXPECT_EQ(run("serve --ready-file missing/ready --record " + file).exit, 1);
+        EXPECT_EQ(run("serve --ready-file missing/ready --trace " + file).exit, 1);
     EXPECT_EQ(read("old.trace"), "old");
     EXPECT_THAT(shell("ls").lines, testing::ElementsAre("a.yaml", "old.trace"));
 }

@@ -129,7 +129,7 @@ TEST_F(Serve, end_responds_only_after_the_recording_is_saved) {
     const Output output = with_server(
         R"((sleep 0.5; touch opened; timeout 60 cat fifo >r.trace) & R=$!
         $B -q control c '{"end": true}'; ls opened; wait $R; $B -q replay r.trace; echo exit $?)",
-        "--record fifo");
+        "--trace fifo");
     EXPECT_THAT(output.lines, testing::IsSupersetOf({"opened", "exit 0"}));
 }
 

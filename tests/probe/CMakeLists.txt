@@ -9,7 +9,7 @@ foreach(unused
         "sim/platform/(allocator|control|crew|process|socket|worker|.*_(browser|macos|windows))"
         "core/base/crc32c_"
         "sim/scenario/units/"
-        "sim/(app|compat|experiment|live|teach|tell|judge/view|session/inspect)/"
+        "sim/(app|experiment|live|teach|tell|judge/view|session/inspect)/"
         "sim/scenario/(differences|schema|write)"
         "sim/run/(acts_from_outside|guest_recording)"
         "sim/session/(action_time|confirmed|journal|recording|replay|served_run|session|stored_|version)"

@@ -41,7 +41,7 @@ def live(serve, run):
 
 
 def test_it_only_reads_and_its_snapshot_works_offline(live, run):
-    server, audit = live("--record", "run.trace")
+    server, audit = live("--trace", "run.trace")
     report = audit(*GATE, "--snapshot", "cluster.json", code=1)
     assert "topic refunds: error: min-isr-1" in report
     assert "admin --alter --topic refunds --add-config min.insync.replicas=2" in report

@@ -124,7 +124,7 @@ def test_a_folder_that_does_not_fit_is_left_alone(serve, run):
     run("dump", "data")
     before = contents("data/broker-1")
     assert "a different cluster, with brokers" in refusal("--set", "cluster.brokers=2")
-    assert "replays from empty disks" in refusal("--record", "run.trace")
+    assert "replays from empty disks" in refusal("--trace", "run.trace")
     description = Path("data/brokerscope.json")
     for text, message in (('{"brokerscope.data": 3}', "has format 3"), ("{", "damaged")):
         description.write_text(text)

@@ -63,7 +63,7 @@ def test_the_host_and_other_containers_connect_at_once(serve, run):
         listeners="INSIDE://127.0.0.1:0,HOST://127.0.0.1:0,CONTROLLER://:9093",
         listener_security_protocol_map="INSIDE:PLAINTEXT,HOST:PLAINTEXT",
     )
-    server = serve("--set", f"cluster.brokers={brokers}", *settings, "--record", "run.trace")
+    server = serve("--set", f"cluster.brokers={brokers}", *settings, "--trace", "run.trace")
     for port, bound in zip(mapped, server.about["listening"][3:], strict=True):
         port.forward(bound["port"])
     inside, host = (server.about["listeners"][name] for name in ("INSIDE", "HOST"))

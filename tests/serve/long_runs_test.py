@@ -26,7 +26,7 @@ def send(server, count, **config):
 
 
 def test_a_late_duplicate_is_counted_and_the_recording_has_everything(serve, run):
-    server = serve("--history", "1000", "--record", "run.trace")
+    server = serve("--history", "1000", "--trace", "run.trace")
     send(server, 50_000)
     server.ask(**LOSE)
     send(server, 1)
@@ -96,7 +96,7 @@ def test_records_are_accepted_after_a_suspend(serve, run):
         "FAKETIME_NO_CACHE": "1",
         "FAKETIME_DONT_FAKE_MONOTONIC": "1",
     }
-    server = serve("--record", "run.trace", env=os.environ | faked)
+    server = serve("--trace", "run.trace", env=os.environ | faked)
     clock.write_text("+0")
     send(server, 1)
     send(server, 1)  # a journal ends at its last request, which may still lack a response

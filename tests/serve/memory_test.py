@@ -27,7 +27,7 @@ def send(server, count, size=100, **config):
 
 
 @pytest.mark.parametrize(
-    ("options", "clients"), [((), 1), (("--record", "run.trace"), 1), ((), 1000)]
+    ("options", "clients"), [((), 1), (("--trace", "run.trace"), 1), ((), 1000)]
 )
 def test_ten_times_the_records(serve, options, clients):
     server = serve("--set", RETENTION, *options)

@@ -88,7 +88,7 @@ def franz_go(configs):
 @pytest.mark.parametrize("client", [librdkafka, kcat, kafka_python, java, kafkajs, franz_go])
 @pytest.mark.parametrize("options", [CERTIFICATE, USER, TLS + USER], ids=["tls", "sasl", "both"])
 def test_a_client_logs_in(serve, run, client, options):
-    server = serve(*options, *ACLS, "--record", "run.trace", "--set", "cluster.topics={orders: {}}")
+    server = serve(*options, *ACLS, "--trace", "run.trace", "--set", "cluster.topics={orders: {}}")
     configs = [printed(server, "Java" if client is java else "librdkafka")]
     if "--user" in options:
         configs = [configs[0] | {"sasl.mechanism": name} for name in MECHANISMS]
@@ -133,7 +133,7 @@ def request(connection, key, version, body=b""):
 
 
 def test_no_api_works_before_the_login(serve):
-    server = serve(*USER, "--record", "run.trace")
+    server = serve(*USER, "--trace", "run.trace")
     with connect(server) as connection:
         apis = list(struct.iter_unpack(">hhh", request(connection, 18, 0)[6:]))
     assert len(apis) > 50
@@ -176,7 +176,7 @@ def test_users_and_acls_survive_a_kill(serve):
 
 
 def test_no_key_of_a_new_user_is_recorded(serve):
-    server = serve(*USER, "--record", "run.trace")
+    server = serve(*USER, "--trace", "run.trace")
     assert send(printed(server) | add_bob(admin.AdminClient(printed(server)))) is None
     server.end()
     salted = hashlib.pbkdf2_hmac("sha512", b"staple", b"salt", 4096)
@@ -203,7 +203,7 @@ def test_crash_test_takes_the_same_options(run, tmp_path):
         "-Xsasl.password={password:alice}"
     )
     test = ["--run", script, "--exactly-once", "topic:orders", "--only", "trial.json"]
-    report = run("crash-test", *TLS, *USER, *ACLS, *test, "--out", "out", code=1)
+    report = run("crash-test", *TLS, *USER, *ACLS, *test, "--save", "out", code=1)
     assert "1 duplicated" in report
     assert PASSWORD not in report
 
@@ -340,7 +340,7 @@ def test_an_open_port_survives_huge_requests(serve):
 
 
 def test_the_export_of_a_private_recording_is_private(serve, run):
-    server = serve("--record", "run.trace")
+    server = serve("--trace", "run.trace")
     server.ask(write="orders", records=["secret"])
     server.end()
     run("export", "run.trace", "--to", "pcap", "--out", "run.pcap")

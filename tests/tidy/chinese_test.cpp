@@ -76,7 +76,6 @@ TEST(Chinese, a_term_that_the_glossary_translates_is_not_left_in_english) {
 
 TEST(Chinese, the_sources_leave_it_to_the_catalog) {
     const std::vector<std::string_view> exempt{
-        "sim/compat/",  // released tables
         // These recognize Chinese in what users write.
         "sim/app/cli/roster.cpp", "sim/scenario/respelling.cpp", "sim/teach/lesson/lint/",
         // It writes a scenario, whose title is in the file.

@@ -90,7 +90,6 @@ TEST(Tidy, world_judge_and_tellers_keep_apart) {
     const std::map<std::string, std::vector<std::string>> never = {
         {"core/", {"sim/", "gui/"}},
         {"sim/", {"gui/"}},
-        {"gui/", {"sim/compat"}},
         {"sim/world/", {"sim/judge/", "sim/tell/", "sim/run", "sim/session", "sim/teach/lesson"}},
         {"sim/judge/", {"sim/world/", "sim/tell/", "sim/run", "sim/session", "sim/teach/lesson"}},
         {"sim/tell/", {"sim/world/", "sim/run", "sim/session", "sim/teach/lesson"}},

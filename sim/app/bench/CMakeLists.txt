@@ -1,5 +1,5 @@
 brokerscope_library(sim/app/bench
-    SOURCES growth.cpp log_bench.cpp phold.cpp real_storage.cpp synthetic_run.cpp trace_bench.cpp
+    SOURCES growth.cpp log_bench.cpp phold.cpp real_storage.cpp
     DEPENDS sim/world/kernel sim/judge/view sim/judge/trace core/trace core/env core/record core/log
             core/base sim/platform
     LIBRARIES fmt::fmt)

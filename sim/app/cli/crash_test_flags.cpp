@@ -126,7 +126,7 @@ void CrashTestFlags::add_to(CLI::App& command) {
     command.add_option("--patience", patience,
                        "Give up on a program that has not caught up after this much silence "
                        "(default: 10s)");
-    command.add_option("--save,--out", out,
+    command.add_option("--save", out,
                        "Keep failed trials in this folder (default: a temporary one)");
     command.add_option("--junit", junit, "Write a JUnit XML report to this file");
     command.add_option("--only", only, "Repeat the trial in this trial.json");

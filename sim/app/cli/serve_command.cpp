@@ -287,7 +287,7 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--history", options->history,
                         "Records to check in full before only counting, or all (default: 250000; "
                         "all with `expect`)");
-    command->add_option("--trace,--record", options->record,
+    command->add_option("--trace", options->record,
                         "Save the run to this trace file, for replay, explain and the GUI");
     command->add_option("--control", options->control,
                         "Accept control commands on this Unix socket (see reference/control.md "

@@ -180,8 +180,8 @@ void add_trace(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--node", options->nodes, "Print only events on this node (repeatable)")
         ->allow_extra_args(false);
     command->add_option("--from", options->from, "Start at this virtual time");
-    command->add_option("--until,--to", options->to, "Stop before this virtual time");
-    command->add_option("--record,--follow", options->follow,
+    command->add_option("--until", options->to, "Stop before this virtual time");
+    command->add_option("--record", options->follow,
                         "Print only the events of one record, such as shop/3");
     command->add_flag("--fields", options->fields,
                       "Print each event's fields instead of a sentence");

@@ -469,17 +469,6 @@ bool PolledRecords::reached_last_reader(PartitionIndex partition, core::Offset o
            });
 }
 
-bool has_overtaken_reader(const ClientHistory& history, const std::vector<Unread>& let_go) {
-    return std::ranges::any_of(let_go, [&](const Unread& batch) {
-        return std::ranges::any_of(history.scopes(), [&](const ScopeState& scope) {
-            return std::ranges::any_of(scope.partitions, [&](const auto& entry) {
-                return history.partitions()[entry.first] == batch.partition &&
-                       entry.second.passed_over(batch.base_offset + (batch.count - 1));
-            });
-        });
-    });
-}
-
 std::vector<Scope> scopes_with_parts(const Judgement& judgement) {
     return scopes_with_parts(judgement, judgement.scopes);
 }

@@ -191,10 +191,4 @@ struct Judgement {
 
 CheckResults judge(const Judgement& judgement);
 
-/// Did a log let records go that a consumer came for too late?
-bool has_overtaken_reader(const ClientHistory& history, const std::vector<Unread>& let_go);
-
-/// Does a log hold a client's batch behind one that a later life of it sent?
-bool has_batch_of_old_life(const ClientHistory& history);
-
 }  // namespace brokerscope::sim

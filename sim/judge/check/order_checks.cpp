@@ -372,21 +372,6 @@ bool only_commits_output(const Evidence& evidence, const ScopeRule& rule) {
 
 }  // namespace
 
-bool has_batch_of_old_life(const ClientHistory& history) {
-    for (PartitionIndex partition = 0; partition < history.partitions().size(); ++partition) {
-        std::map<ClientIndex, std::uint32_t> latest;
-        for (const Reading& reading : history.audit()[partition].batches) {
-            const auto batch = history.batch_at(partition, reading.batch_offset, reading.content);
-            if (!batch || reading.control) continue;
-            const BatchState& state = history.batches()[*batch];
-            std::uint32_t& life = latest[state.client];
-            if (state.life < life) return true;
-            life = state.life;
-        }
-    }
-    return false;
-}
-
 void judge_order(const Evidence& evidence, const std::vector<Scope>& scopes,
                  CheckResults& results) {
     judge_log(evidence, results);

@@ -10,8 +10,6 @@ namespace brokerscope::sim::because {
 
 // Replication and durability.
 inline constexpr std::string_view min_isr_of_one = msg("min.insync.replicas is 1").english;
-inline constexpr std::string_view too_many_disks_lost =
-    msg("more disks can lose data than min.insync.replicas tolerates").english;
 inline constexpr std::string_view unclean_election_enabled = "unclean.leader.election.enable=true";
 inline constexpr std::string_view one_replica = msg("the replication factor is 1").english;
 inline constexpr std::string_view without_replication_fix =

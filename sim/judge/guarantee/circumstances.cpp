@@ -117,7 +117,6 @@ void CircumstanceFinder::note_phase(const trace::Event& event, trace::Phase next
             last = std::max(last.value_or(until->second), until->second);
         const bool is_processing = node < in_progress_.size() && in_progress_[node] > 0;
         if (!is_processing && (!last || event.time - *last >= longest_work)) continue;
-        circumstances.cut_off_at_work = true;
         circumstances.incidents.busy_at_end.insert(trace::Name{node});
     }
     phase_ = next;
@@ -153,7 +152,6 @@ void CircumstanceFinder::note_work(const trace::Event& event, Circumstances& cir
     // Who never goes on hangs, and that is something else.
     const auto overdue = overdue_.extract(event.node);
     if (!overdue) return;
-    circumstances.poll_overdue = true;
     circumstances.incidents.last_overruns[event.node] = overdue.mapped();
 }
 
@@ -185,7 +183,6 @@ void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& c
     const auto compare = [&](trace::Name client, trace::MessageId message) {
         const auto [newest, handled] = last_commit_[client];
         if (message >= newest) return;
-        circumstances.commit_overtaken = true;
         circumstances.incidents.commits_overtaken[client][handled] = event.id;
     };
     const auto on_handled = [&](trace::Name client, std::int32_t correlation_id) {

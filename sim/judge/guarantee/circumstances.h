@@ -1,6 +1,6 @@
 #pragma once
-// Events of a run that no setting rules out. The flags say whether one happened anywhere;
-// `incidents` says what it hit, and decides which violations are allowed.
+// Events of a run that no setting rules out. `incidents` says what each one hit, and decides which
+// violations are allowed.
 
 #include "core/trace/events.h"
 #include "sim/judge/guarantee/closing_commits.h"
@@ -27,35 +27,6 @@ struct OutsideContract {
 
 struct Circumstances {
     std::optional<OutsideContract> outside;
-    /// So many copies were hit at a time that committed records are gone.
-    bool logs_replaced = false;
-    /// The first batch of an idempotent producer was refused, and the second taken as the first.
-    bool first_batch_overtaken = false;
-    /// A broker that had started again refused a batch that its log has: of each producer it knows
-    /// the last one only, and the producer sends the records under a new epoch.
-    bool retry_forgotten = false;
-    /// A batch that was in a log, and whose producer had no answer yet, was sent again under a new
-    /// epoch because another one of the partition could not be written any more.
-    bool retry_renumbered = false;
-    /// Who has sent under a later producer epoch than its first. Of a real program the reason is
-    /// not seen: librdkafka takes one whenever a record times out
-    /// (rd_kafka_idemp_drain_epoch_bump).
-    std::set<trace::Name> with_new_epoch;
-    /// An application worked for longer on the records of one poll than its group waits: its
-    /// partitions go to another member, which begins where it did.
-    bool poll_overdue = false;
-    /// A commit on a connection that its client had given up came after a later one. A coordinator
-    /// takes what a member of the present generation sends, in the order in which it comes.
-    bool commit_overtaken = false;
-    /// What a process had sent before it died came into a log behind what its next life sent: a
-    /// broker answers a connection's requests one by one, and does not know that its other end is
-    /// gone.
-    bool old_life_came_late = false;
-    /// Retention or DeleteRecords took records that a consumer had not read yet.
-    bool reader_overtaken = false;
-    /// The run was ended although an application still sent, polled or processed records.
-    bool cut_off_at_work = false;
-
     Incidents incidents;
 };
 

@@ -31,19 +31,6 @@ struct Promise {
 /// By check name, all of `check_names`.
 using Promises = std::map<std::string_view, Promise>;
 
-// These five forecast a whole run from its scenario file. Only callers of earlier releases use
-// them, so they are defined in sim/compat. The product asks `Terms` and `Allowances`.
-Promises promises_of(const scenario::Scenario& scenario);
-
-/// Those of `checks` that are promised are so no more.
-void take_back(Promises& promises, std::initializer_list<std::string_view> checks,
-               std::string_view why);
-void take_back(Promises& promises, std::initializer_list<Check> checks, std::string_view why);
-/// Takes back what cannot be promised of the scenario's real programs; `promises_of` has done it.
-void take_back_for_programs(Promises& promises, const scenario::Scenario& scenario);
-/// Takes back what the run's circumstances rule out.
-void take_back(Promises& promises, const Circumstances& circumstances);
-
 /// Does a fault outlive even the settling, so that not everything comes to rest?
 bool has_endless_fault(const std::vector<scenario::Fault>& faults);
 /// Does it read a partition from its beginning where it has no offset?

@@ -9,7 +9,6 @@ namespace {
 
 void note_renumbered(const trace::Event& event, trace::Partition partition,
                      core::ProducerId producer, Circumstances& circumstances) {
-    circumstances.retry_renumbered = true;
     circumstances.incidents.sequence_breaks[partition].push_back(
         {SequenceBreak::Kind::retry_renumbered, producer, event.id});
 }
@@ -70,7 +69,6 @@ void RenumberingFinder::on_out_of_order(const trace::Event& event,
     if (is_deposed(event.node, refused.partition, circumstances.incidents))
         gap_in_[producer] = written->second.last.epoch;
     if (starts_[event.node] <= 1) return;
-    circumstances.retry_forgotten = true;
     circumstances.incidents.sequence_breaks[refused.partition].push_back(
         {SequenceBreak::Kind::retry_forgotten, refused.producer_id, event.id});
 }
@@ -86,7 +84,6 @@ void RenumberingFinder::on_sent(const trace::Event& event, const trace::BatchSen
                                 Circumstances& circumstances) {
     const trace::Name client = event.node;
     if (sent.producer_id == core::no_producer_id) return;
-    if (sent.producer_epoch.value > 0) circumstances.with_new_epoch.insert(client);
     const auto known = sent_.try_emplace({client, sent.batch}, sent).first;
     const trace::BatchSent before = std::exchange(known->second, sent);
     const Producer producer{sent.partition, sent.producer_id};

@@ -16,7 +16,6 @@ namespace {
 
 void note_overtaken(trace::Partition partition, core::ProducerId producer, trace::EventId appended,
                     Circumstances& circumstances) {
-    circumstances.first_batch_overtaken = true;
     circumstances.incidents.sequence_breaks[partition].push_back(
         {SequenceBreak::Kind::first_batch_overtaken, producer, appended});
 }
@@ -441,7 +440,6 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
         note_loss(event, fact.partition, model, replica,
                   is_allowed ? LogLoss::Cause::too_many_failures : LogLoss::Cause::defect);
     if (!complete && is_allowed) {
-        circumstances_.logs_replaced = true;
         is_exempt_by_loss(Invariant::truehw, fact.partition, model);
         is_exempt_by_loss(Invariant::leader, fact.partition, model);
     } else if (!complete) {

@@ -204,23 +204,4 @@ std::optional<JoinKind> CausalGraph::edge(Place from, Place to) const {
     return std::nullopt;
 }
 
-bool CausalGraph::happens_before(Place a, Place b) const {
-    if (a >= b) return false;
-    // Per node, everything up to its latest known place lies in the past of b: one pass backwards
-    // finds how far that reaches.
-    std::map<trace::Name, Place> latest;
-    latest[index_.node(b)] = b;
-    for (Place place = b;; --place) {
-        const auto known = latest.find(index_.node(place));
-        if (known != latest.end() && place <= known->second) {
-            if (place == a) return true;
-            for (const InEdge& edge : index_.in_edges(place)) {
-                Place& reach = latest.try_emplace(index_.node(edge.from), edge.from).first->second;
-                reach = std::max(reach, edge.from);
-            }
-        }
-        if (place == a) return false;
-    }
-}
-
 }  // namespace brokerscope::sim

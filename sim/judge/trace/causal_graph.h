@@ -29,8 +29,6 @@ public:
     std::vector<Place> dominators(Place from, Place to) const;
     /// By which edge `to` came of `from`; nothing if by none.
     std::optional<JoinKind> edge(Place from, Place to) const;
-    /// Could `a` have influenced `b`? False for an entry and itself.
-    bool happens_before(Place a, Place b) const;
 
 private:
     const TraceIndex& index_;

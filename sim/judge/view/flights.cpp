@@ -46,13 +46,4 @@ const Flight* Flights::find(trace::MessageId message) const {
     return found == flights_.end() || found->message != message ? nullptr : &*found;
 }
 
-std::vector<const Flight*> Flights::lost_between(core::Instant from, core::Instant until) const {
-    const auto when = [&](std::uint32_t place) { return flights_[place].ended; };
-    std::vector<const Flight*> found;
-    for (auto loss = std::ranges::upper_bound(losses_, from, {}, when);
-         loss != losses_.end() && when(*loss) <= until; ++loss)
-        found.push_back(&flights_[*loss]);
-    return found;
-}
-
 }  // namespace brokerscope::sim

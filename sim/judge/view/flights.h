@@ -35,8 +35,6 @@ public:
 
     /// Null if the trace does not hold the message (it was folded).
     const Flight* find(trace::MessageId message) const;
-    /// Messages lost in (from, until], in order of their loss.
-    std::vector<const Flight*> lost_between(core::Instant from, core::Instant until) const;
 
 private:
     std::vector<Flight> flights_;        // by message

@@ -21,7 +21,6 @@ public:
 
     TraceReader& reader() { return reader_; }
     core::Duration pace() const { return pace_; }
-    void set_pace(core::Duration pace) { pace_ = pace; }
 
     /// Behind everything up to and including `time`; valid until the next call.
     Moment at(core::Instant time);

@@ -503,15 +503,4 @@ DrawList logs(const Moment& moment, const Look& look, const LogsOptions& options
     return LogsPainter(moment, look, plan).paint();
 }
 
-std::optional<core::Offset> first_after(std::string_view button, const Moment& moment,
-                                        const Look& look, const LogsOptions& options) {
-    if (partitions_in_order(moment).empty()) return std::nullopt;
-    const LogsPlan plan = plan_logs(moment, look, options);
-    const std::int64_t by = std::max<std::int64_t>(plan.columns / 2, 1);
-    if (button == "button:logs-earlier") return std::max(plan.begin, plan.first - by);
-    if (button == "button:logs-later" && plan.first + by + plan.columns < plan.end)
-        return plan.first + by;
-    return std::nullopt;
-}
-
 }  // namespace brokerscope::sim::scene

@@ -34,8 +34,4 @@ std::vector<trace::Partition> partitions_in_order(const Moment& moment);
 /// consumer's), `button:logs-earlier`, `button:logs-later`, `button:logs-end` when not all fits.
 DrawList logs(const Moment& moment, const Look& look, const LogsOptions& options = {});
 
-/// The first offset after pressing `button:logs-…`; none: the end is followed again.
-std::optional<core::Offset> first_after(std::string_view button, const Moment& moment,
-                                        const Look& look, const LogsOptions& options);
-
 }  // namespace brokerscope::sim::scene

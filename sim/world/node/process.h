@@ -47,7 +47,6 @@ public:
     core::Handler* handler() const { return handler_.get(); }
     DiskStorage& disk_storage() { return storage_; }
     bool listens_on(std::int32_t port) const;
-    bool is_killed() const { return killed_; }
     /// From now on deaf and dumb.
     void kill();
     void pause() { paused_ = true; }

@@ -343,14 +343,13 @@ TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
     EXPECT_EQ(gui::uiDump(it.window).count("\"mark:paused\""), 2);
 }
 
-TEST(Story, another_setting_keeps_the_actions_and_an_export_has_both_sides) {
+TEST(Story, another_variant_keeps_the_actions_and_an_export_has_both_sides) {
     ScriptedWindow it;
     it.lines({"open group-basics", "wait idle", "seek 5s", "menu node:broker-1 crash/for-2s",
               "wait idle"});
     auto* comparison = it.window.findChild<gui::Comparison*>();
     ASSERT_NE(comparison, nullptr);
-    comparison->withSettings({"clients.shop.producer.\"linger.ms\"=100"},
-                             QStringLiteral("Lingering"));
+    comparison->withVariant("group-basics", "undisturbed");
     it.lines({"wait idle", "seek 5.1s", "key Ctrl+E", "wait idle"});
     const sim::scene::Entity* broker = it.window.world().beside().list().find("node:broker-1");
     ASSERT_NE(broker, nullptr);
@@ -363,7 +362,7 @@ TEST(Story, another_setting_keeps_the_actions_and_an_export_has_both_sides) {
     it.line(QStringLiteral("click button:exportSave"));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QByteArray svg = file.readAll();
-    EXPECT_TRUE(svg.contains(">what-if 1<") && svg.contains(">Lingering<"));
+    EXPECT_TRUE(svg.contains(">what-if 1<") && svg.contains(">Slow processing, with no faults<"));
     EXPECT_EQ(svg.count(">broker-2<"), 2);
 }
 

@@ -41,7 +41,6 @@ TEST_F(EntityRefTest, what_is_no_thing_of_the_run_is_none) {
 }
 
 TEST_F(EntityRefTest, ids_are_made_as_they_are_read) {
-    EXPECT_EQ(linkId("shop", "broker-1"), "link:broker-1~shop");
     EXPECT_EQ(recordId("orders/0", "broker-1", core::Offset{3}), "record:orders/0@broker-1#3");
     EXPECT_EQ(messageId(trace::MessageId{7}), "message:7");
 }

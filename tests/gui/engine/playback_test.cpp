@@ -135,11 +135,11 @@ TEST_F(PlaybackTest, it_is_slower_round_the_first_of_a_kind) {
     double normal = 0;
     while (playback_.playing() && playback_.time() < fault) {
         playback_.advance(1.0 / 60);
-        if (playback_.inSlowMotion()) slow = true;
-        if (!playback_.inSlowMotion() && !playback_.skipping()) normal = playback_.rate();
+        if (playback_.in_slow_motion()) slow = true;
+        if (!playback_.in_slow_motion() && !playback_.skipping()) normal = playback_.rate();
     }
     EXPECT_TRUE(slow);
-    EXPECT_TRUE(playback_.inSlowMotion());
+    EXPECT_TRUE(playback_.in_slow_motion());
     EXPECT_NEAR(playback_.rate(), normal / 3, 1e-9);
     while (playback_.playing() && playback_.time() < fault + 3 * playback_.hop())
         playback_.advance(1.0 / 60);
@@ -167,7 +167,7 @@ TEST_F(PlaybackTest, nothing_behind_the_horizon_is_reached) {
     playback_.seek(core::Instant{playback_.recording().end().ns / 3});
     const Position horizon = playback_.position();
     playback_.toStart();
-    playback_.setHorizon(horizon);
+    playback_.set_horizon(horizon);
     playback_.toEnd();
     EXPECT_EQ(playback_.position(), horizon);
     EXPECT_FALSE(playback_.stepForward());
@@ -188,7 +188,7 @@ TEST_F(PlaybackTest, playing_to_a_stop_ends_exactly_there) {
     const std::string there = sim::dump(playback_.view());
     playback_.toStart();
     QSignalSpy reached(&playback_, &Playback::reachedStop);
-    playback_.playTo(stop, 2);
+    playback_.play_to(stop, 2);
     while (playback_.playing()) playback_.advance(1.0 / 60);
     EXPECT_EQ(reached.size(), 1);
     EXPECT_EQ(playback_.position(), stop);
@@ -202,7 +202,7 @@ TEST(Playback, a_way_full_of_requests_has_an_end) {
     const Position stop = playback.position();
     for (const auto& [pace, seconds_max] : {std::pair(8.0, 15.0), std::pair(1.0, 40.0)}) {
         playback.toStart();
-        playback.playTo(stop, pace);
+        playback.play_to(stop, pace);
         double seconds = 0;
         for (; playback.playing() && seconds < 100; seconds += 0.05) playback.advance(0.05);
         EXPECT_LE(seconds, seconds_max);

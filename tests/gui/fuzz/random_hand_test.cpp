@@ -249,7 +249,7 @@ TEST(RandomHand, whatever_it_does_nothing_breaks) {
     let_loose(library);
 }
 
-/// By `serve --record`: kcat writes and reads, alone and in a group, and librdkafka loses an
+/// By `serve --trace`: kcat writes and reads, alone and in a group, and librdkafka loses an
 /// answer.
 TEST(RandomHand, nor_in_a_recording_of_real_programs) {
     let_loose({QString::fromStdString(source_path("tests/compat/9b0d3f2/real-programs.trace"))});

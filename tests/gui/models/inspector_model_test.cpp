@@ -46,7 +46,7 @@ TEST_F(InspectorModelTest, each_kind_of_thing_has_values) {
          {std::string("node:shop"), std::string("node:broker-1"), std::string("link:broker-1~shop"),
           std::string("partition:orders/0"), std::string("replica:orders/0@broker-1"),
           std::string("record:orders/0@broker-1#0"), std::string("mark:hw:orders/0@broker-1"),
-          message, eventId(playback().position().event)}) {
+          message, "event:" + std::to_string(playback().position().event.value)}) {
         workspace_.select(id);
         EXPECT_GT(model_.rowCount(), 1) << id;
         EXPECT_FALSE(model_.title().isEmpty()) << id;

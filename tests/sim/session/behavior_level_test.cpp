@@ -40,7 +40,6 @@ TEST(BehaviorLevel, stays_with_a_scenario_that_is_written_and_loaded_again) {
     const std::uint64_t hash = Recording::make(old)->hash();
     EXPECT_NE(hash, Recording::make(group_basics())->hash());
     EXPECT_EQ(hash_of(scenario::to_yaml(old)), hash);
-    EXPECT_EQ(group_basics({.has_defaults_of_0_1_0 = true}), old);
 }
 
 TEST(BehaviorLevel, is_stated_in_a_run_that_is_saved_with_actions) {

@@ -1,7 +1,5 @@
 #include "sim/teach/lesson/play/progress.h"
 
-#include "sim/tell/report/csv_field.h"
-
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/play/progress_json.h"
 
@@ -168,19 +166,6 @@ std::string Progress::to_json() const {
             json[key] = this->*field;
     }
     return document_text(json);
-}
-
-std::string Progress::to_csv() const {
-    std::string table = "lesson,step,answer,right,hints,attempts,reached\n";
-    for (const auto& [id, progress] : lessons)
-        for (std::size_t i = 0; i < progress.steps.size(); ++i) {
-            const StepRecord& record = progress.steps[i];
-            const std::string right = !record.right ? "" : *record.right ? "yes" : "no";
-            table += fmt::format("{},{},{},{},{},{},{}\n", csv_field(id), i + 1,
-                                 csv_field(answer_text(record)), right, record.hints,
-                                 record.attempts, record.reached ? "yes" : "");
-        }
-    return table;
 }
 
 std::expected<Progress, std::string> Progress::from_json(std::string_view text) {

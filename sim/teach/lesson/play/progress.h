@@ -34,8 +34,6 @@ struct Progress {
     void note(const LessonPlayer& player);
 
     std::string to_json() const;
-    /// `lesson,step,answer,right,hints,attempts,reached`, answers counted from 1.
-    std::string to_csv() const;
     /// Errors: a line. What is not known is kept.
     static std::expected<Progress, std::string> from_json(std::string_view text);
 };

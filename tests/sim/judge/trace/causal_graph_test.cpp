@@ -101,27 +101,6 @@ TEST_F(Causes, dominators_are_on_every_chain) {
     EXPECT_TRUE(graph_.dominators(effect, sent).empty());
 }
 
-TEST_F(Causes, happens_before_is_order_on_a_node_and_causes_between_nodes) {
-    for (Place b = 60; b < 160; b += 20) {
-        // The naive twin: reachability over causes, joins and the order on each node.
-        std::vector<bool> past(index_.size(), false);
-        past[b] = true;
-        for (Place at = b + 1; at-- > 0;) {
-            if (!past[at]) {
-                for (Place later = at + 1; later <= b && !past[at]; ++later)
-                    past[at] = past[later] && index_.node(later) == index_.node(at);
-            }
-            if (!past[at]) continue;
-            for (const InEdge& edge : index_.in_edges(at)) past[edge.from] = true;
-        }
-        for (Place a = 0; a < b; ++a) {
-            ASSERT_EQ(graph_.happens_before(a, b), past[a]) << a;
-        }
-        EXPECT_FALSE(graph_.happens_before(b, b));
-        EXPECT_FALSE(graph_.happens_before(b, b - 1));
-    }
-}
-
 TEST_F(Causes, a_record_is_found_by_its_batch_and_back) {
     const auto shop = *parse_record("shop/8", reader_.names());
     EXPECT_EQ(to_string(shop, reader_.names()), "shop/8");
@@ -162,7 +141,6 @@ TEST_F(CausesOfTrouble, a_second_try_came_of_the_fault_that_hit_the_first) {
     const Place fired = nth("fault.fired", 1);
     const Place retried = nth("batch.retried", 1);
     EXPECT_FALSE(graph_.chain(fired, retried).empty());
-    EXPECT_TRUE(graph_.happens_before(fired, retried));
     for (Place place = retried; place < index_.size(); ++place) {
         const auto* sent = std::get_if<trace::BatchSent>(&reader_.at(place).payload);
         if (sent == nullptr || sent->attempt != 2) continue;

@@ -1,3 +1,3 @@
 brokerscope_test(sim/judge/view
     SOURCES view_test.cpp
-    DEPENDS sim/app/bench sim/judge/view sim/judge/trace core/trace core/base)
+    DEPENDS synthetic_run sim/judge/view sim/judge/trace core/trace core/base)

@@ -1,7 +1,7 @@
 brokerscope_test(sim/live/serve
     SOURCES control_socket_test.cpp fetch_sessions_test.cpp odd_requests_test.cpp program_verdicts_test.cpp
             request_frames_test.cpp served_run_test.cpp server_test.cpp
-    DEPENDS sim/compat sim/run sim/teach/actions sim/session/inspect sim/tell/report sim/live/serve sim/session sim/scenario
+    DEPENDS sim/run sim/teach/actions sim/session/inspect sim/tell/report sim/live/serve sim/session sim/scenario
             sim/world/guest core/env core/protocol core/record core/base
     LABEL story)
 

@@ -421,7 +421,6 @@ TEST_F(Programs, may_let_topics_grow_and_go) {
     EXPECT_EQ(act("do: {add-partitions: {topic: letters, to: 2}}"), "");
     tell_all(1, core::DeleteTopicsRequest{.topic_names = {"orders"}});
     EXPECT_EQ(judged("order-log").found, 0);
-    EXPECT_EQ(promises_of(run->judged_scenario()).at("order-log").because, "a topic is deleted");
 }
 
 TEST_F(Programs, may_call_themselves_anything) {

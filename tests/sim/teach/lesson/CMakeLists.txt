@@ -1,5 +1,5 @@
 brokerscope_test(sim/teach/lesson
-    SOURCES caption_test.cpp challenge_test.cpp chart_test.cpp finder_test.cpp lesson_test.cpp opening_test.cpp
+    SOURCES caption_test.cpp challenge_test.cpp chart_test.cpp lesson_test.cpp opening_test.cpp
             own_lessons_test.cpp player_test.cpp practice_test.cpp progress_test.cpp search_test.cpp
             labs_test.cpp tracks_test.cpp sight_test.cpp staging_test.cpp wording_test.cpp
     DEPENDS sim/tell/stage sim/teach/lesson/model sim/teach/lesson/challenge sim/teach/lesson/play sim/teach/lesson/publish sim/teach/lesson/lint

@@ -96,6 +96,14 @@ TEST(Search, the_vocabulary_is_valid_and_covers_the_course) {
     EXPECT_FALSE(load_search_words("synonyms: [[]]", "f"));
 }
 
+TEST(Search, every_lesson_of_the_course_says_which_question_it_answers) {
+    for (const SearchIndex::Entry& entry : course_index().entries) {
+        const Lesson& lesson = *searched_library().find(entry.lesson);
+        EXPECT_TRUE(lesson.question.in("en").ends_with("?")) << lesson.id;
+        EXPECT_TRUE(lesson.question.in("zh").ends_with("？")) << lesson.id;
+    }
+}
+
 TEST(Search, works_without_a_vocabulary) {
     EXPECT_THAT(index_of(searched_library(), {}).find("tombstones"),
                 testing::Contains("back-after-four-days"));

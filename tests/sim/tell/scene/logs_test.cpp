@@ -214,12 +214,6 @@ TEST(Logs, more_offsets_than_fit_are_a_window_that_says_what_it_leaves_out) {
     const Look look{.theme = light_theme(), .size = narrow};
     const DrawList list = logs(end, look);
     ASSERT_NE(list.find("button:logs-earlier"), nullptr);
-    const auto first = first_after("button:logs-earlier", end, look, {});
-    ASSERT_TRUE(first);
-    const DrawList earlier = logs(end, look, {.first = first});
-    EXPECT_NE(earlier.find("button:logs-end"), nullptr);
-    EXPECT_NE(list, earlier);
-    EXPECT_FALSE(first_after("button:logs-end", end, look, {.first = first}));
 }
 
 TEST(Logs, every_text_is_in_its_place_at_many_moments_of_every_scenario) {

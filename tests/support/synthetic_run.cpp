@@ -1,4 +1,4 @@
-#include "sim/app/bench/synthetic_run.h"
+#include "tests/support/synthetic_run.h"
 
 #include "core/base/hash.h"
 
