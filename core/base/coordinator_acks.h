@@ -8,8 +8,6 @@ namespace brokerscope::core {
 /// Today's coordinator appends with acks=1, and relies on a high watermark that stops below
 /// min.insync.replicas (CoordinatorPartitionWriter.scala). Every release without that rule appends
 /// with acks=all instead (GroupMetadataManager.scala, offsets.commit.required.acks).
-constexpr bool coordinators_need_min_isr(Fixes fixes) {
-    return !fixes.has(Fix::kafka_15583) && fixes.has(BehaviorLevel::release_0_3);
-}
+constexpr bool coordinators_need_min_isr(Fixes fixes) { return !fixes.has(Fix::kafka_15583); }
 
 }  // namespace brokerscope::core

@@ -4,7 +4,6 @@
 //
 // The core asks `fixes.has(Fix::…)` wherever the behavior differs.
 
-#include "core/base/behavior_level.h"
 #include "core/base/releases.h"
 
 #include <algorithm>
@@ -166,14 +165,10 @@ constexpr std::uint64_t fixes_missing_in(Release release) {
 inline constexpr std::uint64_t fixes_after_default = fixes_missing_in(default_release);
 }  // namespace detail
 
-/// The fixes that are in force: those of a release, except those that were taken out. Brokerscope's
-/// own behavior level travels with them, because it too must reach every node.
+/// The fixes that are in force: those of a release, except those that were taken out.
 class Fixes {
 public:
     constexpr bool has(Fix fix) const { return ((taken_out_ | missing_) & bit(fix)) == 0; }
-    /// Whether the run has the behavior that `level` introduced.
-    constexpr bool has(BehaviorLevel level) const { return level_ >= level; }
-    constexpr BehaviorLevel behavior_level() const { return level_; }
     constexpr bool is_taken_out(Fix fix) const { return (taken_out_ & bit(fix)) != 0; }
     /// Whether a fix of the default release is not in force.
     constexpr bool is_behind() const {
@@ -193,11 +188,6 @@ public:
         other.missing_ = detail::fixes_missing_in(release);
         return other;
     }
-    constexpr Fixes at(BehaviorLevel level) const {
-        Fixes other = *this;
-        other.level_ = level;
-        return other;
-    }
     friend constexpr bool operator==(Fixes, Fixes) = default;
 
 private:
@@ -207,7 +197,6 @@ private:
     std::uint64_t taken_out_ = 0;
     std::uint64_t missing_ = detail::fixes_after_default;
     Release release_ = default_release;
-    BehaviorLevel level_ = current_behavior_level;
 };
 
 }  // namespace brokerscope::core

@@ -30,14 +30,6 @@ ApiVersionsResponse::ApiVersion version_range(ApiKey key, Release release) {
     return {.api_key = key, .min_version = min, .max_version = api.version_max_in(release)};
 }
 
-bool is_for_transactions(ApiKey key) {
-    constexpr std::array keys{
-        ApiKey::add_partitions_to_txn, ApiKey::add_offsets_to_txn, ApiKey::end_txn,
-        ApiKey::write_txn_markers,     ApiKey::txn_offset_commit,  ApiKey::describe_producers,
-        ApiKey::describe_transactions, ApiKey::list_transactions};
-    return std::ranges::find(keys, key) != keys.end();
-}
-
 /// The Java producer chooses its transaction protocol by this feature.
 /// Clients choose their protocols by these.
 void add_feature(ApiVersionsResponse& response, std::int16_t version, const char* name,
@@ -98,16 +90,9 @@ void AdminHandler::handle_api_versions(const Request& request) {
     } else {
         for (const Api& api : api_table())
             if (api.is_served_by_brokers() &&
-                (!api.is_for_share_groups() || options_.has_share_groups) &&
-                (!api.is_for_outside() || options_.advertises_outside_apis) &&
-                (!api.is_for_quorums() || options_.voters.size() > 1 ||
-                 options_.advertises_tool_apis) &&
-                (!api.is_for_reassignments() || options_.advertises_tool_apis) &&
-                (options_.advertises_transactions || !is_for_transactions(api.key)))
+                (!api.is_for_share_groups() || options_.has_share_groups))
                 response.api_keys.push_back(version_range(api.key, release));
-        if (options_.advertises_transactions)
-            add_feature(response, to.version, "transaction.version", options_.transaction_version,
-                        2);
+        add_feature(response, to.version, "transaction.version", options_.transaction_version, 2);
         if (options_.has_share_groups) add_feature(response, to.version, "share.version", 1, 1);
     }
     responder_.answer(to, response);
@@ -157,9 +142,8 @@ void AdminHandler::handle_init_producer_id(const Request& request,
     if (body->transactional_id == "" || (body->producer_id == -1) != (body->producer_epoch == -1)) {
         response.error_code = ErrorCode::invalid_request;
     } else if (body->transactional_id) {
-        if (for_transaction && options_.fixes.has(BehaviorLevel::release_0_2))
-            return for_transaction(request.id, *body);
-        response.error_code = ErrorCode::transactional_id_authorization_failed;
+        for_transaction(request.id, *body);
+        return;
     } else if (const auto id = producer_ids_.next()) {
         response.producer_id = id->value;
         response.producer_epoch = 0;
@@ -211,8 +195,6 @@ void AdminHandler::handle_elect_leaders(const Request& request) {
 }
 
 void AdminHandler::handle_describe_quorum(const Request& request) {
-    if (options_.voters.size() < 2 && !options_.advertises_tool_apis)
-        return responder_.close(request.id);
     pass_on<DescribeQuorumRequest>(request);
 }
 

@@ -40,10 +40,8 @@ public:
     void handle_api_versions(const Request& request);
     void handle_metadata(const Request& request);
     using ForTransaction = std::function<void(const RequestId&, const InitProducerIdRequest&)>;
-    /// A valid request with a transactional ID goes to `for_transaction`, or is rejected without
-    /// it.
-    void handle_init_producer_id(const Request& request,
-                                 const ForTransaction& for_transaction = nullptr);
+    /// A valid request with a transactional ID goes to `for_transaction`.
+    void handle_init_producer_id(const Request& request, const ForTransaction& for_transaction);
     void handle_create_topics(const Request& request);
     void handle_create_partitions(const Request& request);
     void handle_delete_topics(const Request& request);

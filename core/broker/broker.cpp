@@ -332,7 +332,7 @@ void Broker::Impl::join_cluster() {
 /// KIP-903, waited for the registration.
 void Broker::Impl::follow_unregistered() {
     if (has_replicas_ || is_stopped_ || !is_duplicate_ || !observer_.is_current() ||
-        !options_.fixes.has(BehaviorLevel::release_0_2) || !options_.fixes.has(Fix::kip_903))
+        !options_.fixes.has(Fix::kip_903))
         return;
     has_replicas_ = true;
     if (replicas_.follow_all()) return;
@@ -553,7 +553,7 @@ void Broker::on_closed(ConnectionId connection, CloseReason reason) {
         client->on_closed(connection, reason);
         return;
     }
-    if (reason == CloseReason::orderly && impl_->options_.fixes.has(BehaviorLevel::release_0_2))
+    if (reason == CloseReason::orderly)
         impl_->queue_.on_peer_closed(connection);
     else
         impl_->queue_.on_closed(connection);

@@ -45,14 +45,8 @@ struct BrokerOptions {
     std::vector<std::int32_t> reformatted = {};
     /// The cluster's feature level; 2 is part 2 of KIP-890.
     std::int16_t transaction_version = 2;
-    /// Whether ApiVersions lists the APIs and the feature for transactions.
-    bool advertises_transactions = true;
     /// All controllers. Empty: `controller` is the only one.
     std::vector<Voter> voters = {};
-    /// ApiVersions lists the reassignment APIs, and DescribeQuorum even with one controller.
-    bool advertises_tool_apis = true;
-    /// ApiVersions lists the APIs for SASL, ACLs and users (Api::is_for_outside).
-    bool advertises_outside_apis = false;
     /// Serves and advertises the APIs of share groups.
     bool has_share_groups = false;
     /// Further listeners like `outside`, named as in `more_outside_listeners`.

@@ -60,12 +60,6 @@ FindCoordinatorResponse::Coordinator CoordinatorFinder::find(std::int8_t key_typ
                                                              std::string_view listener) {
     FindCoordinatorResponse::Coordinator found{.key = key, .node_id = -1, .port = -1};
     const bool is_for_transaction = key_type == key_type_transaction;
-    // Release 0.1.0 had no transactions, and its recordings replay as they were made.
-    if (is_for_transaction && !options_.fixes.has(BehaviorLevel::release_0_2)) {
-        found.error_code = ErrorCode::transactional_id_authorization_failed;
-        found.error_message = "there are no transactions here: leave out transactional.id";
-        return found;
-    }
     // Its key is group:topic ID:partition.
     const bool is_for_share = key_type == key_type_share && options_.has_share_groups &&
                               std::ranges::count(key, ':') >= 2;

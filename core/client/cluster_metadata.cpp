@@ -45,15 +45,14 @@ Instant ClusterMetadata::due() const {
 /// failed attempt, so the client backs off instead of trying every broker at once
 /// (NetworkClient.DefaultMetadataUpdater.handleServerDisconnect).
 void ClusterMetadata::on_disconnect() {
-    if (config_.fixes.has(BehaviorLevel::release_0_2) && !asking_ && due() <= env_.clock().now())
-        fail_attempt();
+    if (!asking_ && due() <= env_.clock().now()) fail_attempt();
     request_update();
 }
 
 /// Metadata.failedUpdate
 void ClusterMetadata::fail_attempt() {
     ++failures_;
-    if (config_.fixes.has(BehaviorLevel::release_0_2)) unchanged_ = 0;
+    unchanged_ = 0;
     wanted_ = true;
     wait_after_attempt();
 }
@@ -137,9 +136,7 @@ std::optional<Endpoint> ClusterMetadata::least_loaded() {
         } else if (network_.is_connecting(candidate)) {
             connecting = &candidate;
         } else if (!network_.is_backing_off(candidate) && network_.in_flight(candidate) == 0) {
-            if (idle == nullptr ||
-                (config_.fixes.has(BehaviorLevel::release_0_2) &&
-                 network_.last_failure(candidate) < network_.last_failure(*idle)))
+            if (idle == nullptr || network_.last_failure(candidate) < network_.last_failure(*idle))
                 idle = &candidate;
         }
     }

@@ -33,8 +33,7 @@ std::unique_ptr<GroupClient> Consumer::make_group() {
             .profile = options_.profile,
             .callbacks = callbacks_.ownership,
             .has_network_thread = options_.profile == ClientProfile::java &&
-                                  options_.config.group_protocol == GroupProtocol::consumer &&
-                                  options_.fixes.has(BehaviorLevel::release_0_2)},
+                                  options_.config.group_protocol == GroupProtocol::consumer},
         GroupHooks{.consumed = [this] { return consumed(); },
                    .own = [this](const std::set<TopicPartition>& owned) { own(owned); },
                    .hold = [this](const PartitionList& going) { hold(going); },

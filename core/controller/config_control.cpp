@@ -53,7 +53,7 @@ Rejection check_resource(const ConfigControl& control, const Resource& resource)
                     fmt::format("'{}' is no legal topic name", resource.name)};
         return {};
     }
-    if (resource.type == group_resource && control.groups != nullptr) {
+    if (resource.type == group_resource) {
         if (resource.name.empty())
             return {ErrorCode::invalid_request, "Default group resources are not allowed."};
         return {};
@@ -147,7 +147,7 @@ Rejection change(const ConfigControl& control, const Resource& resource, const C
             after.erase(name);
     }
     if (resource.type == group_resource) {
-        if (auto valid = check_group_settings(*control.groups, after, control.release); !valid)
+        if (auto valid = check_group_settings(control.groups, after, control.release); !valid)
             return {ErrorCode::invalid_config, std::move(valid.error())};
         for (const auto& [name, value] : changes)
             records.emplace_back(ConfigRecord{resource.type, resource.name, name, value});

@@ -18,8 +18,7 @@ struct ConfigControl {
     const MetadataImage& image;
     const TopicConfig& defaults;  ///< of what topics do not say themselves
     bool elr_enabled = false;     ///< ReplicationControl::elr_enabled
-    /// The limits for a group's own settings. Null: groups have no settings.
-    const GroupConfig* groups = nullptr;
+    GroupConfig groups = {};      ///< the limits for a group's own settings
     Release release = default_release;
 };
 

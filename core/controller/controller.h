@@ -30,11 +30,6 @@ struct ControllerOptions {
     BrokerConfig config;  ///< server.properties
     /// All controllers, including this one. Empty: this is the only one.
     std::vector<Voter> voters = {};
-    bool advertises_tool_apis = true;  ///< ApiVersions lists the reassignment APIs
-    /// ApiVersions lists the APIs for SASL, ACLs and users (Api::is_for_outside).
-    bool advertises_outside_apis = false;
-    /// Groups can have their own settings even without those APIs.
-    bool has_group_settings = false;
     /// The brokers' file system ignores case, so `Orders` and `orders` would share their files.
     bool ignores_file_name_case = false;
 };

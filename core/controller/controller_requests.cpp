@@ -97,12 +97,7 @@ void Controller::Impl::api_versions(const Request& request) {
     }
     handle<ApiVersionsRequest>(request, [&](const ApiVersionsRequest&) {
         for (const Api& api : api_table())
-            if (api.is_served_by_controllers() &&
-                (!api.is_for_outside() || options_.advertises_outside_apis) &&
-                (!api.is_for_quorums() || !raft_->is_only_voter() ||
-                 (options_.advertises_tool_apis && api.key == ApiKey::describe_quorum)) &&
-                (options_.advertises_tool_apis || !api.is_for_reassignments()))
-                list(api.key);
+            if (api.is_served_by_controllers()) list(api.key);
         for (const auto& [name, level] : image().features()) {
             if (level == 0) continue;
             response.supported_features.push_back({name, 1, level});
@@ -278,12 +273,9 @@ template <class Message>
 void Controller::Impl::alter_configs(const Request& request) {
     handle<Message>(request, [&](const Message& body) {
         MetadataRecords records;
-        const GroupConfig* groups = options_.advertises_outside_apis || options_.has_group_settings
-                                        ? &options_.config.group
-                                        : nullptr;
         const auto response =
-            core::alter_configs({image_, options_.config.topic, replication_.elr_enabled(), groups,
-                                 options_.fixes.release()},
+            core::alter_configs({image_, options_.config.topic, replication_.elr_enabled(),
+                                 options_.config.group, options_.fixes.release()},
                                 body, records);
         if (propose(records)) answer(request, response);
     });

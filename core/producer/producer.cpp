@@ -13,8 +13,7 @@ NetworkClientConfig Producer::network_of(const ProducerOptions& options) {
     NetworkClientConfig network =
         network_config(options.config.client, options.client_id, options.caps, "producer");
     network.in_flight_max = options.config.max_in_flight_requests_per_connection;
-    network.notices_timeouts_late =
-        options.profile == ClientProfile::java && options.fixes.has(BehaviorLevel::release_0_2);
+    network.notices_timeouts_late = options.profile == ClientProfile::java;
     return network;
 }
 

@@ -64,8 +64,7 @@ void Producer::complete(const Carried& carried, const Verdict& verdict) {
     // If the retries are used up nobody knows whether the sequence was taken; only a final refusal
     // leaves a gap for certain.
     give_up(queue, *batch, verdict.error, has_retries_left(*batch));
-    if (options_.config.enable_idempotence && ends_idempotent_producer(verdict.error) &&
-        options_.fixes.has(BehaviorLevel::release_0_2))
+    if (options_.config.enable_idempotence && ends_idempotent_producer(verdict.error))
         fail_all(verdict.error);
 }
 

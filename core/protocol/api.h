@@ -45,25 +45,8 @@ struct Api {
 
     constexpr bool is_served_by_brokers() const { return listeners != ApiListeners::controller; }
     constexpr bool is_served_by_controllers() const { return listeners != ApiListeners::broker; }
-    /// These are advertised only by a cluster with several controllers.
-    constexpr bool is_for_quorums() const {
-        return key == ApiKey::vote || key == ApiKey::begin_quorum_epoch ||
-               key == ApiKey::end_quorum_epoch || key == ApiKey::describe_quorum ||
-               key == ApiKey::fetch_snapshot;
-    }
-    constexpr bool is_for_reassignments() const {
-        return key == ApiKey::alter_partition_reassignments ||
-               key == ApiKey::list_partition_reassignments;
-    }
     constexpr bool is_for_share_groups() const {
         return key >= ApiKey::share_group_heartbeat && key <= ApiKey::delete_share_group_offsets;
-    }
-    /// Only real clients send these, so only a cluster with an outside listener advertises them.
-    constexpr bool is_for_outside() const {
-        return key == ApiKey::describe_acls || key == ApiKey::create_acls ||
-               key == ApiKey::delete_acls || key == ApiKey::sasl_handshake ||
-               key == ApiKey::sasl_authenticate || key == ApiKey::describe_user_scram_credentials ||
-               key == ApiKey::alter_user_scram_credentials || key == ApiKey::list_config_resources;
     }
     /// A release older than the default has the default's versions.
     constexpr std::int16_t version_max_in(Release release) const {

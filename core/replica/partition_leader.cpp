@@ -77,7 +77,7 @@ AppendAnswer Partition::append_as_leader(const AppendQuestion& question) {
         news_.appended = true;
         advance_hw();
         count_append();
-    } else if (context_.fixes.has(BehaviorLevel::release_0_2)) {
+    } else {
         // Partition.appendRecordsToLeader does so after every append.
         advance_hw();
     }

@@ -64,7 +64,7 @@ void LiveRun::take() {
     is_asked_ = false;
     is_making_ = true;
     // The last input sends everybody away, which has not happened.
-    const core::Instant until = happened->came.outside->inputs.back().at.at - core::nanoseconds(1);
+    const core::Instant until = happened->came.outside->inputs.back().at - core::nanoseconds(1);
     workspace_.engine().post(
         [happened = std::move(*happened)](const JobControl& control) {
             return sim::Recording::make(happened, {}, control.asker());

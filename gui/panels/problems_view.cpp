@@ -168,7 +168,7 @@ void ProblemsPanel::addSteps(QBoxLayout& column, const sim::Diagnosis& diagnosis
         line->setContentsMargins(grid, grid / 2, grid, grid / 2);
         QLabel* clock = wrapped(time, u"quiet"_s, button);
         clock->setWordWrap(false);
-        clock->setMinimumWidth(7 * grid);
+        clock->setMinimumWidth(std::max(7 * grid, clock->sizeHint().width()));
         clock->setAlignment(Qt::AlignRight | Qt::AlignTop);
         line->addWidget(clock);
         line->addWidget(wrapped(toQt(step.text), {}, button), 1);

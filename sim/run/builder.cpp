@@ -13,7 +13,6 @@
 #include "sim/scenario/disk_size.h"
 #include "sim/scenario/limits.h"
 #include "sim/scenario/role_settings.h"
-#include "sim/scenario/share_groups.h"
 #include "sim/scenario/transactions.h"
 #include "sim/world/app/admin.h"
 #include "sim/world/app/application.h"
@@ -107,39 +106,7 @@ std::vector<core::Voter> voters_of(const scenario::Scenario& scenario) {
     return voters;
 }
 
-bool has_security(const scenario::Cluster& cluster) {
-    return cluster.fixes.has(core::BehaviorLevel::release_0_3);
-}
-
-/// The groups of APIs that ApiVersions lists. The size of a response decides its timing, so each
-/// group starts at a behavior level, and is listed only in runs that can use it.
-struct ListedApis {
-    bool transactions = false;
-    bool tools = false;
-    bool security = false;
-    bool share_groups = false;
-};
-
-ListedApis listed_apis(const scenario::Scenario& scenario) {
-    const scenario::Cluster& cluster = scenario.cluster;
-    const bool is_served = scenario.came.outside != nullptr;
-    ListedApis listed;
-    if (cluster.fixes.has(core::BehaviorLevel::release_0_2)) {
-        listed.transactions = is_served || scenario::has_transactions(scenario);
-        listed.tools =
-            is_served ||  // and for a search, which adds its reassignments during the run
-            std::ranges::any_of(scenario.faults, reassigns, &scenario::Fault::action) ||
-            std::ranges::count(scenario.fault_models, scenario::FaultModel::operations) > 0;
-    }
-    listed.security = is_served && has_security(cluster);
-    listed.share_groups =
-        cluster.fixes.release() >= core::share_groups_release &&
-        (listed.security || scenario::has_share_consumers(scenario) || !cluster.groups.empty());
-    return listed;
-}
-
 std::vector<core::ControllerOptions> controller_options(const scenario::Scenario& scenario) {
-    const ListedApis listed = listed_apis(scenario);
     std::vector<core::ControllerOptions> all;
     for (const scenario::Controller& controller : scenario.cluster.controllers) {
         core::ControllerOptions& options = all.emplace_back();
@@ -148,9 +115,6 @@ std::vector<core::ControllerOptions> controller_options(const scenario::Scenario
         options.cluster_id = cluster_id;
         options.fixes = scenario.cluster.fixes;
         options.voters = voters_of(scenario);
-        options.advertises_tool_apis = listed.tools;
-        options.advertises_outside_apis = listed.security;
-        options.has_group_settings = !scenario.cluster.groups.empty();
         options.ignores_file_name_case =
             scenario.came.outside && scenario.came.outside->ignores_file_name_case;
         apply(options.config, scenario::controller_settings(scenario.cluster, controller));
@@ -191,12 +155,7 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
                   share.state_replication_factor);
     lower_default("share.coordinator.state.topic.min.isr", share.state_min_isr);
     options.transaction_version = scenario.cluster.transaction_version;
-    const ListedApis listed = listed_apis(scenario);
-    options.has_share_groups = listed.share_groups;
-    options.advertises_transactions = listed.transactions;
-    options.advertises_tool_apis = listed.tools;
-    options.advertises_outside_apis = listed.security;
-    options.config.has_authorizer &= has_security(scenario.cluster);
+    options.has_share_groups = options.fixes.release() >= core::share_groups_release;
     return options;
 }
 
@@ -210,8 +169,7 @@ void limit_disks(World& world, const scenario::Cluster& cluster, const std::stri
 /// directory IDs (3.7), so nothing tells the new disk from the old one.
 std::unique_ptr<core::Broker> make_broker(World& world, core::Env& env,
                                           core::BrokerOptions options) {
-    if (options.fixes.has(core::Fix::kip_903) &&
-        options.fixes.has(core::BehaviorLevel::release_0_2))
+    if (options.fixes.has(core::Fix::kip_903))
         for (const DiskId disk : world.disks(world.node(options.host)))
             options.reformatted.push_back(world.disk(disk).wipes());
     return std::make_unique<core::Broker>(env, std::move(options));
@@ -303,7 +261,7 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
     options.caps = scenario.versions;
     options.fixes = client.fixes_in(scenario.cluster);
     options.profile = profile_of(client);
-    options.polls_whenever_free = options.fixes.has(core::BehaviorLevel::release_0_2);
+    options.polls_whenever_free = true;
     options.checks_committed_offset = client.profile == "sarama";
     return options;
 }
@@ -371,8 +329,6 @@ WorldOptions world_options(const scenario::Scenario& scenario) {
     options.time_zero = scenario.came.time_zero;
     options.network.latency = latency_of(scenario.cluster.network.latency);
     options.network.bandwidth = scenario.cluster.network.bandwidth;
-    options.network.resends_without_power =
-        !scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2);
     for (const scenario::Link& link : scenario.cluster.network.links)
         options.network.links.push_back({link.a, link.b, latency_of(link.latency), link.bandwidth});
     for (const scenario::Choice& choice : scenario.choices)
@@ -580,7 +536,7 @@ std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
         for (; rule.partition.index < topic.partitions_max(); ++rule.partition.index)
             rules.push_back(rule);
     }
-    if (listed_apis(scenario).share_groups) {
+    if (scenario.cluster.fixes.release() >= core::share_groups_release) {
         const core::ShareConfig share =
             broker_options(scenario, scenario.cluster.brokers.front()).config.group.share;
         rules.push_back({{names.intern(core::share_state_topic), PartitionRule::all},

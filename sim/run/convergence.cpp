@@ -97,9 +97,7 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
 }
 
 bool awaits_truncation(const scenario::Scenario& scenario, const Invariants& invariants) {
-    const core::Fixes fixes = scenario.cluster.fixes;
-    return fixes.has(core::BehaviorLevel::release_0_2) && !fixes.is_behind() &&
-           !invariants.divergences().empty();
+    return !scenario.cluster.fixes.is_behind() && !invariants.divergences().empty();
 }
 
 bool excuse_leaderless(const core::MetadataImage& image, bool settings_can_change,

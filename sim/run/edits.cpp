@@ -1,34 +1,21 @@
 #include "sim/run/edits.h"
 
-#include "sim/judge/trace/event_text.h"
-
-#include <fmt/format.h>
-
+#include <algorithm>
 #include <utility>
 
 namespace brokerscope::sim {
 
 Edits::Edits(World& world, std::vector<OuterAct> acts) : world_(world), acts_(std::move(acts)) {
-    for (const OuterAct& act : acts_)
-        if (!act.at.step) world_.at(act.at.at, Rank::edit, act.act);
+    std::ranges::stable_sort(acts_, {}, &OuterAct::at);
+    schedule(0);
 }
 
-void Edits::apply_due(core::Instant until) {
-    for (; next_ < acts_.size(); ++next_) {
-        const scenario::AtInstant& at = acts_[next_].at;
-        if (!at.step) continue;
-        const auto step = static_cast<std::uint64_t>(*at.step);
-        if (world_.inputs() < step) return;
-        if (world_.inputs() > step || world_.now() > at.at) {
-            if (stale_.empty())
-                stale_ =
-                    fmt::format("the run has no input number {} at {}", step, format_time(at.at));
-            continue;
-        }
-        if (at.at > until) return;
-        world_.run_before(at.at);
-        world_.at(at.at, Rank::edit, acts_[next_].act);
-    }
+void Edits::schedule(std::size_t index) {
+    if (index == acts_.size()) return;
+    world_.at(std::max(acts_[index].at, world_.now()), Rank::edit, [this, index] {
+        acts_[index].act();
+        schedule(index + 1);
+    });
 }
 
 }  // namespace brokerscope::sim

@@ -33,7 +33,6 @@ constexpr std::string_view clock_action = "wall.clock: ";
 constexpr std::string_view client_key = "guest";
 constexpr std::string_view topic_key = "guest_topic";
 constexpr std::string_view shared_name_key = "producers_share_a_name";
-constexpr std::string_view nobody_key = "no_client_connected";
 
 void put(core::Bytes& out, std::uint64_t number) { core::append_unsigned_varint(out, number); }
 void put(core::Bytes& out, core::BytesView bytes) {
@@ -52,8 +51,8 @@ public:
     std::optional<StampedGuestInput> next() {
         StampedGuestInput came;
         time_ += static_cast<std::int64_t>(number());
-        step_ += static_cast<std::int64_t>(number());
-        came.at = {core::Instant{time_}, step_};
+        came.at = core::Instant{time_};
+        (void)number();  // up to release 0.4.0, the simulation's steps since the input before
         const std::uint64_t kind = number();
         came.input.link = GuestLink{static_cast<std::int64_t>(number())};
         if (kind > static_cast<std::uint64_t>(GuestInput::Kind::end)) is_good_ = false;
@@ -104,7 +103,6 @@ private:
 
     core::BytesView rest_;
     std::int64_t time_ = 0;
-    std::int64_t step_ = 0;
     std::int64_t gain_ = 0;
     bool is_good_ = true;
 };
@@ -126,11 +124,10 @@ core::Bytes encode(const std::vector<StampedGuestInput>& inputs) { return encode
 
 core::Bytes encode_from(const std::vector<StampedGuestInput>& inputs, std::size_t from) {
     core::Bytes out;
-    std::int64_t time = from == 0 ? 0 : inputs[from - 1].at.at.ns;
-    std::int64_t step = from == 0 ? 0 : inputs[from - 1].at.step.value_or(0);
+    std::int64_t time = from == 0 ? 0 : inputs[from - 1].at.ns;
     for (const auto& [at, input] : std::span(inputs).subspan(from)) {
-        put(out, static_cast<std::uint64_t>(at.at.ns - std::exchange(time, at.at.ns)));
-        put(out, static_cast<std::uint64_t>(*at.step - std::exchange(step, *at.step)));
+        put(out, static_cast<std::uint64_t>(at.ns - std::exchange(time, at.ns)));
+        put(out, std::uint64_t{0});
         const bool is_clock = input.kind == GuestInput::Kind::clock;
         put(out, static_cast<std::uint64_t>(is_clock ? GuestInput::Kind::act : input.kind));
         put(out, static_cast<std::uint64_t>(input.link.value));
@@ -182,12 +179,12 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
         header.more.emplace_back(topic_key, text(json));
     }
     if (whole.came.producers_share_a_name) header.more.emplace_back(shared_name_key, "true");
-    if (whole.came.nobody_connected) header.more.emplace_back(nobody_key, "true");
+    if (whole.came.nobody_connected) header.more.emplace_back(no_client_key, "true");
 }
 
 void forget_guests(TraceHeader& header) {
     constexpr std::array keys{advertised_key,  time_zero_key, client_key,  topic_key,
-                              shared_name_key, nobody_key,    history_key, more_advertised_key};
+                              shared_name_key, no_client_key, history_key, more_advertised_key};
     std::erase_if(header.more, [&](const auto& entry) {
         return std::ranges::find(keys, entry.first) != keys.end();
     });
@@ -271,7 +268,7 @@ void add_guests(const TraceHeader& header, scenario::Scenario& scenario) {
     }
     for (const auto& [key, value] : header.more) {
         if (key == shared_name_key) scenario.came.producers_share_a_name = true;
-        if (key == nobody_key) scenario.came.nobody_connected = true;
+        if (key == no_client_key) scenario.came.nobody_connected = true;
         if (key != time_zero_key) continue;
         const std::int64_t milliseconds = scenario::parse_integer(value).value_or(0);
         scenario.came.time_zero =

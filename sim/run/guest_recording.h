@@ -2,7 +2,7 @@
 // What programs from outside did, as a trace file keeps it: whoever has it can make the same run
 // again, on any machine and without them.
 //
-//   an input   nanoseconds since the one before · inputs of the world since then · kind · link
+//   an input   nanoseconds since the one before · a number that is ignored · kind · link
 //     open     the broker's place · the program's name
 //     frame    its bytes
 //     act      its text
@@ -18,6 +18,9 @@
 #include <vector>
 
 namespace brokerscope::sim {
+
+/// The key of the header's pair which says that no real client ever connected.
+inline constexpr std::string_view no_client_key = "no_client_connected";
 
 core::Bytes encode(const std::vector<StampedGuestInput>& inputs);
 /// What follows the encoding of the first `from` inputs.

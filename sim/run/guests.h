@@ -44,7 +44,7 @@ struct GuestInput {
     std::size_t listener = 0;  ///< of `broker`, in the order of `Outside`
 };
 struct StampedGuestInput {
-    scenario::AtInstant at;
+    core::Instant at;
     GuestInput input;
 };
 

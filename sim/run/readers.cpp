@@ -29,8 +29,7 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
         if (reads_apart) scopes_.emplace_back();
         scopes_[consumer.reading_scope].reads_committed |= scenario::reads_committed(client);
         if (!client.consumer->is_share) consumer_of_node_[node] = i;
-        consumer.commits_resets = !client.profile.starts_with("librdkafka") ||
-                                  !scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2);
+        consumer.commits_resets = !client.profile.starts_with("librdkafka");
         for (const std::string& topic : client.consumer->subscribe)
             consumer.subscribed.insert(names.intern(topic));
         for (const core::TopicPartition& partition : client.consumer->assign)

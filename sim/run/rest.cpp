@@ -26,9 +26,7 @@ Rest::Rest(World& world, const scenario::Scenario& scenario, const AdminTasks& t
       tasks_(tasks),
       injector_(injector),
       replication_(world.names()),
-      readers_(scenario, world.names(), replication_),
-      awaits_unread_requests_(scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2)),
-      awaits_elections_(scenario.cluster.fixes.has(core::BehaviorLevel::release_0_4)) {
+      readers_(scenario, world.names(), replication_) {
     for (const scenario::Client& client : scenario.clients)
         clients_.push_back({client, world.node(client.id), commits_itself(client)});
     for (const scenario::Service& service : scenario.services)
@@ -77,8 +75,7 @@ bool Rest::clients_are_done() {
 bool Rest::records_have_arrived() const {
     if (world_.network().carries_request(core::ApiKey::produce)) return false;
     // A broker that waits for its disk reads the next request only after that.
-    return !awaits_unread_requests_ ||
-           std::ranges::all_of(world_.network().with_unread_request(core::ApiKey::produce),
+    return std::ranges::all_of(world_.network().with_unread_request(core::ApiKey::produce),
                                [&](core::trace::Name broker) { return paused_.contains(broker); });
 }
 
@@ -132,8 +129,7 @@ bool Rest::is_complete() {
     return !injector_.has_timed_work() && tasks_.are_done() && clients_are_done() &&
            consumers_have_caught_up() && groups_are_at_rest() && replication_.is_complete() &&
            transactions_.unfinished().empty() && records_have_arrived() &&
-           (!awaits_elections_ || injector_.has_lasting_effects() ||
-            replication_.elections_have_arrived());
+           (injector_.has_lasting_effects() || replication_.elections_have_arrived());
 }
 
 bool Rest::is_story_over() {

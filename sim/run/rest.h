@@ -61,8 +61,6 @@ private:
     std::vector<Client> clients_;
     std::vector<NodeId> services_;
     std::set<core::trace::Name> paused_;
-    bool awaits_unread_requests_;
-    bool awaits_elections_;
     std::size_t at_work_ = 0;                  ///< who had work at the last question
     std::optional<core::Instant> idle_since_;  ///< clients have nothing to do, a group may have
 };

@@ -118,13 +118,12 @@ Run::~Run() = default;
 std::vector<OuterAct> Run::outer_acts() {
     std::vector<OuterAct> acts;
     for (const scenario::Fault& edit : options_.edits)
-        acts.push_back(
-            {std::get<scenario::AtInstant>(edit.trigger), [this, &edit] { injector_->act(edit); }});
+        acts.push_back({std::get<scenario::AtInstant>(edit.trigger).at,
+                        [this, &edit] { injector_->act(edit); }});
     const Outside* outside = scenario_.came.outside.get();
-    if (outside == nullptr || outside->inputs.empty()) return acts;
+    if (outside == nullptr) return acts;
     for (const StampedGuestInput& came : outside->inputs)
         acts.push_back({came.at, [this, &came] { take(came.input); }});
-    std::ranges::stable_sort(acts, {}, [](const OuterAct& act) { return act.at.at; });
     return acts;
 }
 
@@ -180,14 +179,14 @@ scenario::Scenario Run::judged_scenario() const {
     return whole;
 }
 
-scenario::AtInstant Run::next_stamp() {
+core::Instant Run::next_stamp() {
     world_.run_before(world_.now() + core::nanoseconds(1));
-    return {world_.now(), static_cast<std::int64_t>(world_.inputs())};
+    return world_.now();
 }
 
 void Run::receive(const GuestInput& input) {
     if (has_ended()) return;
-    const scenario::AtInstant at = next_stamp();
+    const core::Instant at = next_stamp();
     if (options_.keep_inputs) received_.push_back({at, input});
     take(input);
 }
@@ -423,14 +422,12 @@ void Run::look() {
 
 bool Run::step() {
     if (has_ended()) return false;
-    edits_->apply_due();
     world_.step();
     return !has_ended();
 }
 
 bool Run::run_until(core::Instant until) {
     while (!has_ended()) {
-        edits_->apply_due(until);
         if (world_.next_time() > until) {
             world_.run_until(until);
             return true;
@@ -483,7 +480,7 @@ scenario::Fault Run::edit(scenario::Action action, scenario::End end) {
 }
 
 scenario::Fault Run::add_fault(scenario::Fault fault) {
-    fault.trigger = next_stamp();
+    fault.trigger = scenario::AtInstant{.at = next_stamp()};
     live_edits_.push_back(fault);
     do_edit(fault);
     return fault;

@@ -42,7 +42,7 @@ struct RunOptions {
     bool record = true;       ///< false: no trace and no hash (benchmarks compare)
     bool store_trace = true;  ///< false: only its hash
     bool run_checks = true;   ///< false: no history, no invariants, and no verdict
-    /// What a person did, stamped (virtual time, step), in order; faults with `AtInstant`.
+    /// What a person did, in order; faults with `AtInstant`.
     std::vector<scenario::Fault> edits;
     /// Told each event; may be null.
     core::trace::EventSink* listener = nullptr;
@@ -72,8 +72,6 @@ public:
     trace::Phase phase() const { return phase_; }
     /// Why the cluster was not up by time 0; empty if it was. Such a run has ended.
     const std::string& boot_error() const { return boot_error_; }
-    /// The first edit whose step has gone by without it; empty if none.
-    const std::string& stale_edit() const { return edits_->stale(); }
 
     /// Does an edit behind everything of this instant, one nanosecond later, and returns it with
     /// its stamp.
@@ -102,7 +100,7 @@ public:
     void add_timed(const scenario::Fault& fault);
     /// Goes behind all that this instant holds: there the stamp alone says where an edit or an
     /// input stands.
-    scenario::AtInstant next_stamp();
+    core::Instant next_stamp();
     /// A row a fault so far, those of edits behind the scenario's.
     const std::vector<FaultRow>& faults() const { return injector_->ledger(); }
     /// Somebody will ask for `match` from now on.

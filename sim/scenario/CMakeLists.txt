@@ -12,7 +12,7 @@ brokerscope_library(sim/scenario
             setting_catalog.cpp setting_hints.cpp settings.cpp shaped_value.cpp shapes.cpp
             stored_text.cpp transactions.cpp typing.cpp utf8.cpp validate.cpp variant_title.cpp
             write_clients.cpp write_faults.cpp writer.cpp yaml_mistake.cpp yaml_text.cpp
-            role_settings.cpp shown_defaults.cpp
+            role_settings.cpp upgrade.cpp
             tool_output.cpp setting_effects.cpp
     DEPENDS sim/scenario/config_files core/trace core/config core/base
     LIBRARIES yaml-cpp fmt::fmt)

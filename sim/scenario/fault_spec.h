@@ -28,7 +28,7 @@ enum class Keep : std::uint8_t { by_seed, none, all };
 /// empty: each.
 using LogDir = std::string;
 
-/// On messages: without a filter it is the message of `when`.
+/// On messages: without a filter it is the message of `when` or `after`.
 struct Lose {
     static constexpr std::string_view word = "lose";
     std::optional<MessageFilter> filter;
@@ -370,10 +370,12 @@ struct Action {
 /// The action's word in a scenario file: `power-loss`.
 std::string_view name_of(const Action& action);
 
-/// `at: 3s`; with `step`: before the input of that number, where another input has this instant.
+/// The one message that an action's filter names by its number.
+std::optional<core::trace::MessageId> message_number(const Action& action);
+
+/// `at: 3s`
 struct AtInstant {
     core::Instant at;
-    std::optional<std::int64_t> step;
     std::optional<Latency> drawn;  ///< `at: uniform(1s, 5s)`: drawn from the seed, added to `at`
     friend bool operator==(const AtInstant&, const AtInstant&) = default;
 };

@@ -11,11 +11,11 @@
 #include "sim/scenario/pasted_settings.h"
 #include "sim/scenario/pipelines.h"
 #include "sim/scenario/port_settings.h"
-#include "sim/scenario/profiles.h"
 #include "sim/scenario/readers.h"
 #include "sim/scenario/secrets.h"
 #include "sim/scenario/set_path.h"
 #include "sim/scenario/setting_effects.h"
+#include "sim/scenario/upgrade.h"
 #include "sim/scenario/validate.h"
 
 #include <fmt/format.h>
@@ -72,23 +72,6 @@ void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagno
     }
 }
 
-/// Gives the clients the defaults that their profiles had in release 0.1.0.
-void restore_defaults_of_0_1_0(const ShapedValue& view, std::vector<Client>& clients) {
-    for (Client& client : clients) {
-        const auto restore = [&](Settings& settings, core::ConfigRole role) {
-            const Node* written = view.is_map() ? view.node()->find(client.family) : nullptr;
-            if (written != nullptr) written = written->find(core::to_string(role));
-            for (const auto& [name, value] : defaults_of_0_1_0(client.profile, role))
-                if (settings.contains(name) && (written == nullptr || !written->find(name)))
-                    settings[name] = value;
-        };
-        if (client.producer) restore(client.producer->config, core::ConfigRole::producer);
-        if (!client.consumer) continue;
-        restore(client.consumer->config, core::ConfigRole::consumer);
-        restore(client.consumer->output, core::ConfigRole::producer);
-    }
-}
-
 /// A syntax error can quote its line, so it is reworded if that line has a secret.
 Diagnostics without_secret_lines(const Diagnostics& errors, std::string_view bytes,
                                  std::vector<std::string> sources) {
@@ -108,35 +91,14 @@ Diagnostics without_secret_lines(const Diagnostics& errors, std::string_view byt
     return reworded;
 }
 
-core::BehaviorLevel read_behavior_level(const ShapedValue& stated, const LoadOptions& options,
-                                        Diagnostics& diagnostics) {
-    if (stated.in_file()) {
-        if (const auto level = core::behavior_level_from(stated.integer())) return *level;
-        // A later release's trace still opens, because its events are stored.
-        if (stated.integer() > 0 && !options.is_from_trace)
-            diagnostics.add(stated.place(),
-                            fmt::format("behavior.level {} needs a later release of Brokerscope; "
-                                        "upgrade, or remove the key to run with level {}",
-                                        stated.integer(), number_of(core::current_behavior_level)));
-    }
-    return options.behavior_level;
-}
-
 /// All of a document but its variants. What is wrong with it goes to `diagnostics`.
-Scenario resolve(const Node& document, const LoadOptions& options, Diagnostics& diagnostics) {
+Scenario resolve(const Node& document, Diagnostics& diagnostics) {
     const ShapedValue view(&document, scenario_shape, document.place);
     Scenario scenario;
     read_head(view, scenario);
-    const auto level = read_behavior_level(view["behavior.level"], options, diagnostics);
-    const TopicDefaults defaults =
-        level < core::BehaviorLevel::release_0_2 ? TopicDefaults::one : TopicDefaults::of_brokers;
-    scenario.cluster = read_cluster(view["cluster"], diagnostics, defaults);
-    read_later_topics(view["faults"], scenario.cluster, diagnostics, defaults);
+    scenario.cluster = read_cluster(view["cluster"], diagnostics);
+    read_later_topics(view["faults"], scenario.cluster, diagnostics);
     scenario.clients = read_clients(view["clients"], view["faults"], scenario.cluster, diagnostics);
-    scenario.cluster.fixes = scenario.cluster.fixes.at(level);
-    if (level < core::BehaviorLevel::release_0_2)
-        restore_defaults_of_0_1_0(view["clients"], scenario.clients);
-    if (level < core::BehaviorLevel::release_0_3) restore_settings_of_0_2_0(scenario.cluster);
     remark_on_cluster_settings(view["cluster"], scenario, diagnostics);
     scenario.services = read_services(view["services"], scenario, diagnostics);
     const DeclaredNames names(scenario, diagnostics);
@@ -393,7 +355,8 @@ private:
             note_ignored_settings(ignored, diagnostics_);
         validate(document, scenario_shape, diagnostics_);
         check_compared(document, variant);
-        Scenario scenario = resolve(document, options_, diagnostics_);
+        upgrade_scenario(document, options_.stored_by);
+        Scenario scenario = resolve(document, diagnostics_);
         for (Diagnostic& doubt : doubts_) diagnostics_.blame(doubt.place, std::move(doubt.message));
         return scenario;
     }

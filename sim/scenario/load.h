@@ -21,8 +21,9 @@ struct LoadOptions {
     /// The text comes from a trace. Release 0.1.0 ran files with an unclosed quote, and its traces
     /// must still open, with the meaning that they had.
     bool is_from_trace = false;
-    /// Of the file that stored the text. It applies unless the text has its own `behavior.level`.
-    core::BehaviorLevel behavior_level = core::current_behavior_level;
+    /// The minor version of the release that stored the text, whose defaults then apply; 0:
+    /// today's.
+    std::int64_t stored_by = 0;
 };
 
 /// The scenario in `text`, which came from `file` (named in messages). The story and every variant

@@ -94,18 +94,6 @@ Settings with_profile(Settings own, std::string_view profile, core::ConfigRole r
     return own;
 }
 
-Settings defaults_of_0_1_0(std::string_view profile, core::ConfigRole role) {
-    if (!is_librdkafka(profile)) return {};
-    if (role == core::ConfigRole::producer)
-        return {{"batch.size", "1000000"},
-                {"buffer.memory", "33554432"},
-                {"max.request.size", "1048576"},
-                {"partitioner", "murmur2_random"}};
-    Settings java = librdkafka_consumer({});
-    for (auto& [name, value] : java) value = core::find_config(role, name)->default_text;
-    return java;
-}
-
 std::optional<std::string> doubt_about_assignors(const Settings& consumer,
                                                  std::string_view profile) {
     const auto strategy = consumer.find("partition.assignment.strategy");

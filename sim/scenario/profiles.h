@@ -16,9 +16,6 @@ namespace brokerscope::sim::scenario {
 /// `own`, and where it is silent what the client library `profile` does other than Kafka 4.1.
 Settings with_profile(Settings own, std::string_view profile, core::ConfigRole role);
 
-/// The defaults of `profile` that were different in release 0.1.0, with their values then.
-Settings defaults_of_0_1_0(std::string_view profile, core::ConfigRole role);
-
 /// A warning if the consumer lists assignors that its library would reject.
 std::optional<std::string> doubt_about_assignors(const Settings& consumer,
                                                  std::string_view profile);

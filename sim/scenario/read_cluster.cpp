@@ -4,7 +4,6 @@
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/scalar_source.h"
 #include "sim/scenario/settings.h"
-#include "sim/scenario/shown_defaults.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
@@ -67,8 +66,7 @@ constexpr std::int32_t topic_replicas_max = 8;
 
 class ClusterReader {
 public:
-    ClusterReader(Diagnostics& diagnostics, TopicDefaults defaults)
-        : diagnostics_(diagnostics), defaults_(defaults) {}
+    explicit ClusterReader(Diagnostics& diagnostics) : diagnostics_(diagnostics) {}
 
     Cluster read(const ShapedValue& view) {
         settings(view);
@@ -101,12 +99,7 @@ public:
 
 private:
     void settings(const ShapedValue& view) {
-        Settings shared = read_settings(view["config"], core::ConfigRole::broker);
-        if (brokers_at_boot(view["brokers"]) < 3 && is_output_of_an_earlier_show(shared))
-            std::erase_if(shared, [](const auto& setting) {
-                return setting.second == "3" &&
-                       std::ranges::count(internal_replication_factors, setting.first) > 0;
-            });
+        const Settings shared = read_settings(view["config"], core::ConfigRole::broker);
         const auto of_role = [&](const ShapedValue& written) {
             Settings own = read_settings(written, core::ConfigRole::broker);
             own.insert(shared.begin(), shared.end());
@@ -126,13 +119,6 @@ private:
             check(of_controllers.in_file() ? of_controllers : view["config"], separate);
             cluster_.controller_config = std::move(separate);
         }
-    }
-
-    static std::int64_t brokers_at_boot(const ShapedValue& view) {
-        if (!view.is_list()) return parse_integer(view.text()).value_or(3);
-        return std::ranges::count_if(view.items(), [](const ShapedValue& item) {
-            return !item["start"].in_file() || item["start"].duration() == core::Duration{};
-        });
     }
 
     /// A declared topic is created before any broker with a `start` has joined.
@@ -266,8 +252,8 @@ private:
 
 public:
     /// A topic that a fault makes, as part of a cluster that is read already.
-    ClusterReader(Diagnostics& diagnostics, TopicDefaults defaults, Cluster& cluster)
-        : diagnostics_(diagnostics), defaults_(defaults), cluster_(std::move(cluster)) {}
+    ClusterReader(Diagnostics& diagnostics, Cluster& cluster)
+        : diagnostics_(diagnostics), cluster_(std::move(cluster)) {}
     Cluster add_later(const std::string& name, const ShapedValue& view, bool is_deleted) {
         const bool is_there =
             std::ranges::find(cluster_.topics, name, &Topic::name) != cluster_.topics.end();
@@ -293,7 +279,7 @@ private:
         Topic topic;
         topic.name = *entry.name;
         topic.automatic = topic.later = view.text() == "automatic";
-        if (topic.automatic || defaults_ == TopicDefaults::of_brokers) apply_defaults(entry, topic);
+        apply_defaults(entry, topic);
         topic.config = read_settings(view["config"], core::ConfigRole::topic);
         check_topic(view["config"], topic.config);
         if (topic.name.starts_with("__"))
@@ -389,26 +375,31 @@ private:
     }
 
     Diagnostics& diagnostics_;
-    TopicDefaults defaults_;
     Cluster cluster_;
 };
 
 }  // namespace
 
-Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics, TopicDefaults defaults) {
-    return ClusterReader(diagnostics, defaults).read(view);
+std::int64_t brokers_at_boot(const ShapedValue& brokers) {
+    if (!brokers.is_list()) return parse_integer(brokers.text()).value_or(3);
+    return std::ranges::count_if(brokers.items(), [](const ShapedValue& item) {
+        return !item["start"].in_file() || item["start"].duration() == core::Duration{};
+    });
 }
 
-void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics,
-                       TopicDefaults defaults) {
+Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics) {
+    return ClusterReader(diagnostics).read(view);
+}
+
+void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics) {
     std::set<std::string, std::less<>> deleted;
     for_each_action(faults, "delete-topic",
                     [&](const ShapedValue& view) { deleted.insert(view.string()); });
     for_each_action(faults, "create-topic", [&](const ShapedValue& view) {
         const std::string name = view["topic"].string();
         if (is_topic_name(name))
-            cluster = ClusterReader(diagnostics, defaults, cluster)
-                          .add_later(name, view, deleted.contains(name));
+            cluster =
+                ClusterReader(diagnostics, cluster).add_later(name, view, deleted.contains(name));
     });
     for (Topic& topic : cluster.topics) topic.deleted = deleted.contains(topic.name);
     for_each_action(faults, "add-partitions", [&](const ShapedValue& view) {

@@ -380,9 +380,11 @@ public:
         fault.id = view["id"].string();
         fault.trigger = trigger(view);
         const auto* event = std::get_if<OnEvent>(&fault.trigger);
-        const bool on_message = event != nullptr && !event->after &&
-                                (event->event.written_kind == "message.sent" ||
-                                 event->event.written_kind == "message.delivered");
+        // After a while, a message that was sent can still be in flight. A delivered one cannot.
+        const bool on_message =
+            event != nullptr &&
+            (event->event.written_kind == "message.sent" ||
+             (event->event.written_kind == "message.delivered" && !event->after));
         fault.action = ActionReader(names_, diagnostics_, on_message).read(view["do"]);
         fault.end = end(view);
         if (fault.end.index() != 0 && view["do"].in_file() && !lasts(fault.action))
@@ -409,10 +411,6 @@ private:
         for (const std::string_view key : {"from", "to"})
             if (view[key].in_file() && !view["every"].in_file() && !(is_drawn && key == "from"))
                 add(view[key].place(), fmt::format("\"{}\" requires \"every\"", key));
-        if (view["step"].in_file() && !view["at"].in_file())
-            add(view["step"].place(), "\"step\" requires \"at\"");
-        if (view["step"].in_file() && is_drawn)
-            add(view["step"].place(), "\"step\" needs a fixed time in \"at\"; remove \"step\"");
         if (view["when"].in_file())
             return OnEvent{
                 read_trigger_event(view["when"], names_), read_nth(view["when"]["nth"]), {}, false};
@@ -421,9 +419,7 @@ private:
                            view["after"]["by"].duration(), true};
         if (view["every"].in_file()) return repeatedly(view);
         if (is_drawn) return AtInstant{.at = view["from"].instant(), .drawn = view["at"].latency()};
-        AtInstant at{view["at"].instant(), std::nullopt};
-        if (view["step"].in_file()) at.step = view["step"].integer();
-        return at;
+        return AtInstant{.at = view["at"].instant()};
     }
 
     Repeatedly repeatedly(const ShapedValue& view) {

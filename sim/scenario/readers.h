@@ -12,16 +12,13 @@
 
 namespace brokerscope::sim::scenario {
 
-/// What a topic gets that does not set its partitions or its replication factor.
-enum class TopicDefaults : std::uint8_t { of_brokers, one };
-
-Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics,
-                     TopicDefaults defaults = TopicDefaults::of_brokers);
+Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics);
+/// How many of the `brokers` have no later `start`.
+std::int64_t brokers_at_boot(const ShapedValue& brokers);
 Disk read_disk(const ShapedValue& view, Diagnostics& diagnostics);
 /// Topics that `create-topic` makes count as declared, and partitions that `add-partitions` adds.
 /// One that `delete-topic` names may be made again.
-void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics,
-                       TopicDefaults defaults = TopicDefaults::of_brokers);
+void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics);
 /// Links, which may name clients. To be called when the clients are known.
 std::vector<Link> read_links(const ShapedValue& network, const NetworkSpec& spec,
                              const DeclaredNames& names);

@@ -140,19 +140,4 @@ bool can_coordinate_transactions(const Cluster& cluster) {
     return is_writable(use_by_transactions, cluster);
 }
 
-void restore_settings_of_0_2_0(Cluster& cluster) {
-    const auto brokers = static_cast<std::int64_t>(cluster.initial_brokers());
-    const auto lower = [&](Settings& config) {
-        for (const std::string_view name : internal_replication_factors)
-            if (config.contains(name) && server_number(config, name) > brokers)
-                config[std::string(name)] = std::to_string(brokers);
-    };
-    lower(cluster.config);
-    for (Broker& broker : cluster.brokers) lower(broker.config);
-    for (const Controller& controller : cluster.controllers)
-        if (!controller.broker.empty() &&
-            controller_settings(cluster, controller) != cluster.config)
-            cluster.controller_config = cluster.config;
-}
-
 }  // namespace brokerscope::sim::scenario

@@ -16,7 +16,4 @@ bool can_coordinate_groups(const Cluster& cluster);
 bool can_coordinate_share_groups(const Cluster& cluster);
 bool can_coordinate_transactions(const Cluster& cluster);
 
-/// Gives the settings the effect that they had in release 0.2.0, for its traces.
-void restore_settings_of_0_2_0(Cluster& cluster);
-
 }  // namespace brokerscope::sim::scenario

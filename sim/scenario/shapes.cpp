@@ -240,7 +240,7 @@ const Shape group_shape{.what = "a scenario group", .words = group_words};
 const Shape teaches_shape{.what = "glossary terms", .scalar = Form::id, .item = &id_shape};
 const Shape source_shape{.what = "a source", .scalar = Form::text, .item = &words_shape};
 const Shape seed_shape{.what = "a seed", .scalar = Form::integer, .least = 0};
-const Shape level_shape{.what = "a behavior level", .scalar = Form::integer, .least = 1};
+const Shape level_shape{.what = "a behavior level", .scalar = Form::integer, .least = 1, .most = 4};
 constexpr Words quiet_word[] = {"quiet"};
 constexpr Words settle_words[] = {"all", "core", "none"};
 const Shape run_until_shape{.what = "an end condition", .words = quiet_word, .names = Names::event};
@@ -280,7 +280,10 @@ constexpr Key scenario_keys[] = {
     {"teaches", &teaches_shape, {}, "glossary terms"},
     {"source", &source_shape, {}, "references for the scenario"},
     {"seed", &seed_shape, "1", "the seed for all random choices"},
-    {"behavior.level", &level_shape, {}, "run as an earlier release of Brokerscope did"},
+    {"behavior.level",
+     &level_shape,
+     {},
+     "only in files of release 0.4.0: the release whose defaults apply"},
     {"duration", &duration_shape, "10min", "the maximum virtual time before the run settles"},
     {"until", &run_until_shape, "quiet",
      "quiet (the clients have finished), or an event that ends the run"},

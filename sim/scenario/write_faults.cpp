@@ -299,7 +299,6 @@ void write_trigger(FlowMap& map, const Trigger& trigger) {
                               map.add("at", yaml_scalar(at.drawn ? to_string(*at.drawn) : fixed));
                               if (at.drawn && at.at != core::Instant{})
                                   map.add("from", yaml_scalar(fixed));
-                              if (at.step) map.add("step", fmt::to_string(*at.step));
                           },
                           [&](const OnEvent& on) {
                               auto beside = beside_event(on.nth);

@@ -5,8 +5,8 @@
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/share_groups.h"
-#include "sim/scenario/shown_defaults.h"
 #include "sim/scenario/transactions.h"
+#include "sim/scenario/upgrade.h"
 #include "sim/scenario/writer_parts.h"
 #include "sim/scenario/yaml_text.h"
 
@@ -69,9 +69,6 @@ private:
         if (!scenario_.teaches.empty()) line(0, "teaches", write_words(scenario_.teaches));
         if (!scenario_.source.empty()) line(0, "source", write_words(scenario_.source));
         line(0, "seed", fmt::format("{}", scenario_.seed));
-        if (const auto level = scenario_.cluster.fixes.behavior_level();
-            options_.behavior_level || level != core::current_behavior_level)
-            line(0, "behavior.level", std::to_string(number_of(level)));
         line(0, "duration", span(scenario_.duration));
         line(0, "until", scenario_.until ? write_event(*scenario_.until, {}) : "quiet");
         constexpr std::string_view settles[] = {"all", "core", "none"};

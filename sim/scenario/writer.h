@@ -13,8 +13,6 @@ struct WriteOptions {
     bool configuration_defaults = false;
     /// Also what compares it with its variants, as comments: they are not there to be run.
     bool comparisons = false;
-    /// Also a behavior level that is the current one, so that later releases keep the exact timing.
-    bool behavior_level = false;
 };
 
 /// The story as it stands, its variants left out, and what compares it with them.

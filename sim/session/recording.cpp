@@ -5,6 +5,7 @@
 #include "sim/scenario/writer.h"
 #include "sim/session/action_time.h"
 #include "sim/session/journal.h"
+#include "sim/session/portable_actions.h"
 #include "sim/session/replay.h"
 #include "sim/session/served_run.h"
 #include "sim/session/session.h"
@@ -14,6 +15,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <variant>
 
@@ -129,14 +131,17 @@ const std::vector<scenario::Fault>& Recording::edits() const {
     return session_ ? session_->edits() : none;
 }
 
+std::vector<scenario::Fault> Recording::portable_edits() const {
+    return portable(edits(), scenario(), TraceReader(store()));
+}
+
 const LoadedTrace* Recording::file() const { return stored_ ? &stored_->trace : nullptr; }
 
 std::string Recording::save(const scenario::Text& title) const {
     scenario::Scenario saved = scenario();
-    saved.faults.insert(saved.faults.end(), edits().begin(), edits().end());
+    std::ranges::move(portable_edits(), std::back_inserter(saved.faults));
     if (!title.by_language.empty()) saved.title = title;
-    // An edit names the input before which it happened.
-    return scenario::to_yaml(saved, {.behavior_level = !edits().empty()});
+    return scenario::to_yaml(saved);
 }
 
 std::expected<void, std::string> Recording::save_served(const std::string& path) const {

@@ -49,6 +49,8 @@ public:
     const scenario::Scenario& scenario() const;
     /// Acts of a person, stamped, in order.
     const std::vector<scenario::Fault>& edits() const;
+    /// The same for a file or a changed run (portable_actions.h).
+    std::vector<scenario::Fault> portable_edits() const;
     /// Empty, or why this run cannot be trusted.
     const std::string& complaint() const { return complaint_; }
     /// Null, or the trace file that this was read from.

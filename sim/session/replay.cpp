@@ -4,7 +4,6 @@
 #include "sim/judge/trace/trace_difference.h"
 #include "sim/run/run.h"
 #include "sim/session/journal.h"
-#include "sim/session/version.h"
 
 #include <fmt/format.h>
 
@@ -48,39 +47,6 @@ bool run_as_far(Run& run, core::Instant until, const std::function<bool()>& go_o
     return true;
 }
 
-/// 0.1.0 did not name the node that a fault drew, nor report a failed metadata log directory.
-StoredSchema comparable_schema(const LoadedTrace& stored) {
-    StoredSchema schema = stored.schema;
-    if (behavior_level_of(stored.header) != core::BehaviorLevel::release_0_1) return schema;
-    std::erase_if(schema.kinds, [](const StoredKind& kind) {
-        return kind.name == trace::LogDirFailed::kind_name;
-    });
-    for (StoredKind& kind : schema.kinds)
-        if (kind.name == trace::FaultFired::kind_name)
-            std::erase_if(kind.fields,
-                          [](const StoredField& field) { return field.name == "target"; });
-    return schema;
-}
-
-/// The audit of 0.1.0 gave up on a partition whose log start had moved. Is the first difference
-/// in such an audit?
-bool is_in_abandoned_audit(const LoadedTrace& stored, TraceReader& recorded,
-                           const TraceDifference& difference) {
-    if (behavior_level_of(stored.header) != core::BehaviorLevel::release_0_1 ||
-        !difference.recorded)
-        return false;
-    bool gave_up = false;
-    for (std::size_t place = recorded.size(); place-- > 0;) {
-        const trace::Event& event = recorded.at(place);
-        if (const auto* ended = std::get_if<trace::AuditEnded>(&event.payload))
-            gave_up = gave_up || ended->leader == core::no_broker;
-        const auto* next = std::get_if<trace::RunPhase>(&event.payload);
-        if (next != nullptr && next->phase == trace::Phase::audit)
-            return gave_up && place < *difference.recorded;
-    }
-    return false;
-}
-
 }  // namespace
 
 std::optional<Replay> replay(const StoredRun& stored, const std::function<bool()>& go_on) {
@@ -107,22 +73,19 @@ std::optional<Replay> replay(const StoredRun& stored, const std::function<bool()
         if (result.difference) return result;
         result.is_exact = false;  // it is in what was folded: how often somebody asked for nothing
     }
-    const TraceComparison comparison = compare(recorded, comparable_schema(stored.trace), now,
-                                               {.recorded_is_partial = result.is_partial});
+    const TraceComparison comparison =
+        compare(recorded, stored.trace.schema, now, {.recorded_is_partial = result.is_partial});
     result.compared = comparison.same;
-    if (!comparison.difference) return result;
-    result.skips_audit = is_in_abandoned_audit(stored.trace, recorded, *comparison.difference);
-    if (!result.skips_audit) result.difference = in_words(recorded, now, *comparison.difference);
+    if (comparison.difference) result.difference = in_words(recorded, now, *comparison.difference);
     return result;
 }
 
 std::optional<Replay::Difference> deviation(const LoadedTrace& stored, TraceReader& again,
                                             core::Instant until) {
     TraceReader recorded(*stored.store);
-    const TraceComparison comparison = compare(recorded, comparable_schema(stored), again,
-                                               {.recorded_is_partial = true, .until = until});
-    if (!comparison.difference || is_in_abandoned_audit(stored, recorded, *comparison.difference))
-        return std::nullopt;
+    const TraceComparison comparison =
+        compare(recorded, stored.schema, again, {.recorded_is_partial = true, .until = until});
+    if (!comparison.difference) return std::nullopt;
     return in_words(recorded, again, *comparison.difference);
 }
 

@@ -26,7 +26,6 @@ struct Replay {
     std::uint64_t compared = 0;  ///< events that are the same
     std::uint64_t hash = 0;      ///< of those, if exact
     std::optional<Difference> difference;
-    bool skips_audit = false;  ///< the recorded audit gave up on a partition that is read today
 };
 
 /// Runs `stored` again as far as it goes. Nothing if `go_on`, which is asked now and then, said no.

@@ -1,8 +1,10 @@
 #include "sim/session/session.h"
 
 #include "sim/scenario/writer.h"
+#include "sim/session/portable_actions.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace brokerscope::sim {
 
@@ -24,8 +26,6 @@ Session::~Session() = default;
 std::string Session::complaint() const {
     if (!run_->boot_error().empty())
         return "the cluster was not up by time 0: " + run_->boot_error();
-    if (!run_->stale_edit().empty())
-        return "a saved action no longer applies: " + run_->stale_edit();
     return "";
 }
 
@@ -172,7 +172,8 @@ std::unique_ptr<Session> Session::branch() {
 
 std::string Session::save() const {
     scenario::Scenario saved = scenario_;
-    saved.faults.insert(saved.faults.end(), edits_.begin(), edits_.end());
+    std::ranges::move(portable(edits_, scenario_, run_->recorder().reader()),
+                      std::back_inserter(saved.faults));
     return scenario::to_yaml(saved);
 }
 

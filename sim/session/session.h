@@ -3,7 +3,7 @@
 //
 // A session is (scenario, edits) and the run that they make. Its *cursor* stands behind an event of
 // the trace; the run may be further on. What a person does at the cursor becomes an edit with the
-// cursor's stamp (virtual time, step): at the run's end it acts at once, in the past it begins a
+// cursor's time: at the run's end it acts at once, in the past it begins a
 // new run with the edits up to there. Undo drops the last edit and runs again. Nothing is discarded
 // that was not undone: a branch is another session with a list of its own.
 
@@ -32,7 +32,7 @@ public:
     const scenario::Scenario& scenario() const { return scenario_; }
     const std::vector<scenario::Fault>& edits() const { return edits_; }
     Run& run() { return *run_; }
-    /// Empty, or why this session's run cannot be trusted: the boot failed, an edit is stale.
+    /// Empty, or why this session's run cannot be trusted: the boot failed.
     std::string complaint() const;
 
     // --- Running: the cursor goes along.

@@ -260,8 +260,7 @@ scenario::LoadOptions load_options(const TraceHeader& header,
                                    const std::optional<std::string>& variant) {
     scenario::LoadOptions options{variant.value_or(header.variant), {}, header.seed};
     options.is_from_trace = true;
-    // A later release's trace still opens, because its events are stored.
-    options.behavior_level = behavior_level_of(header).value_or(core::current_behavior_level);
+    options.stored_by = early_release_of(header);
     for (const auto& [name, value] : header.more)
         if (name == "set") options.sets.push_back(value);
     return options;
@@ -306,8 +305,7 @@ Report judge(const StoredRun& stored, RecordList* list) {
     const scenario::Scenario whole = with_acts(stored.scenario);
     std::optional<StoredEnding> ending = read_ending(stored.trace.header, *stored.trace.names);
     // If all faults end, nothing is impaired at the end.
-    if (!ending && behavior_level_of(stored.trace.header) != core::BehaviorLevel::release_0_1 &&
-        !has_endless_fault(whole.faults))
+    if (!ending && early_release_of(stored.trace.header) != 1 && !has_endless_fault(whole.faults))
         ending.emplace();
     Judge judge(whole, *stored.trace.names, std::move(ending));
     TraceReader reader(*stored.trace.store);

@@ -1,32 +1,25 @@
 #include "sim/session/version.h"
 
 #include "core/record/compression.h"
-#include "sim/scenario/forms.h"
 #include "sim/world/database/connection.h"
 
-namespace brokerscope::sim {
+#include <algorithm>
 
-namespace {
-constexpr const char* level_key = "behavior_level";
-}
+namespace brokerscope::sim {
 
 std::string_view product_version() { return BROKERSCOPE_VERSION; }
 
 TraceHeader this_product() {
     return {.product = "brokerscope " BROKERSCOPE_VERSION,
-            .codecs = core::codec_versions() + ", " + database_version(),
-            .more = {{level_key, std::to_string(number_of(core::current_behavior_level))}}};
+            .codecs = core::codec_versions() + ", " + database_version()};
 }
 
-std::optional<core::BehaviorLevel> behavior_level_of(const TraceHeader& header) {
-    for (const auto& [key, value] : header.more) {
-        if (key == level_key)
-            return core::behavior_level_from(scenario::parse_integer(value).value_or(0));
-        // Release 0.3.0 calls itself 0.2.0, and differs only by this key.
-        if (key == "settings") return core::BehaviorLevel::release_0_3;
-    }
-    return header.product == "brokerscope 0.1.0" ? core::BehaviorLevel::release_0_1
-                                                 : core::BehaviorLevel::release_0_2;
+std::int64_t early_release_of(const TraceHeader& header) {
+    if (header.product == "brokerscope 0.1.0") return 1;
+    // Release 0.3.0 calls itself 0.2.0, and differs only by this key.
+    const bool is_0_3_0 =
+        std::ranges::count(header.more, "settings", &HeaderPairs::value_type::first) > 0;
+    return header.product == "brokerscope 0.2.0" && !is_0_3_0 ? 2 : 0;
 }
 
 }  // namespace brokerscope::sim

@@ -1,10 +1,9 @@
 #pragma once
 // Which product this is, for the headers of traces: a trace hash is promised for equal lines here.
 
-#include "core/base/behavior_level.h"
 #include "sim/judge/trace/trace_file.h"
 
-#include <optional>
+#include <cstdint>
 #include <string_view>
 
 namespace brokerscope::sim {
@@ -12,10 +11,11 @@ namespace brokerscope::sim {
 /// `0.1.0`.
 std::string_view product_version();
 
-/// `product`, `codecs` and the behavior level filled in, all else empty.
+/// `product` and `codecs` filled in, all else empty.
 TraceHeader this_product();
 
-/// The level of the release that wrote the trace or journal; nothing if it is a later one's.
-std::optional<core::BehaviorLevel> behavior_level_of(const TraceHeader& header);
+/// 1 for a trace of release 0.1.0 or earlier, and 2 for one of 0.2.0. Those had other defaults than
+/// all later releases, for which it is 0.
+std::int64_t early_release_of(const TraceHeader& header);
 
 }  // namespace brokerscope::sim

@@ -1,5 +1,6 @@
 // The files that release 7c202b3 wrote still open, and mean what they meant.
 
+#include "sim/session/stored_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
@@ -29,9 +30,13 @@ void expect_all_values_kept(const json& released, const json& today) {
     }
 }
 
+bool depends_on_timing(const std::string& path) {
+    return path == "/trace_hash" ||
+           (path.starts_with("/metrics/") && (path.ends_with("_ns") || path.ends_with("_per_s")));
+}
+
 bool depends_on_traffic(const std::string& path) {
-    return path.ends_with("/event") || path == "/events" || path == "/trace_hash" ||
-           path == "/metrics/cpu.time_ns" || path == "/metrics/requests.fetch";
+    return path.ends_with("/event") || path == "/events" || path == "/metrics/requests.fetch";
 }
 
 class ReleasedRun : public testing::TestWithParam<std::string> {
@@ -53,24 +58,25 @@ TEST_P(ReleasedRun, the_scenario_gives_the_same_report) {
             if (GetParam() == "compaction-tombstone" && check["name"] == name)
                 check["promised"] = true;
     const json today = json::parse(run.text);
-    // The consumer no longer fetches while it processes, so this run has other events. What it
+    // The consumer no longer fetches while it processes, so that run has other events. What it
     // counts and finds is the same.
-    if (GetParam() == "group-zombie-gc") {
-        const json values = released.flatten();
-        for (const auto& [path, value] : values.items())
-            if (depends_on_traffic(path)) {
-                const json::json_pointer pointer(path);
-                ASSERT_TRUE(today.contains(pointer)) << path;
-                released[pointer] = today[pointer];
-            }
-    }
+    const json values = released.flatten();
+    for (const auto& [path, value] : values.items())
+        if (depends_on_timing(path) ||
+            (GetParam() == "group-zombie-gc" && depends_on_traffic(path))) {
+            const json::json_pointer pointer(path);
+            ASSERT_TRUE(today.contains(pointer)) << path;
+            released[pointer] = today[pointer];
+        }
     expect_all_values_kept(released, today);
 }
 
-TEST_P(ReleasedRun, the_trace_replays_with_the_same_hash) {
-    const Output replay = run_on_samples("replay " + GetParam() + ".trace");
-    EXPECT_EQ(replay.exit, 0) << replay.text;
-    EXPECT_THAT(replay.text, HasSubstr(released_report()["trace_hash"].get<std::string>()));
+TEST_P(ReleasedRun, the_trace_has_its_hash_its_counts_and_its_verdict) {
+    const json today = json::parse(
+        sim::to_json(sim::judge(sim::open_run(samples + GetParam() + ".trace").value()), {}));
+    const json released = released_report();
+    for (const char* key : {"trace_hash", "events", "counts", "verdict", "virtual_time_ns"})
+        expect_all_values_kept({{key, released.at(key)}}, today);
 }
 
 INSTANTIATE_TEST_SUITE_P(Samples, ReleasedRun,
@@ -79,11 +85,13 @@ INSTANTIATE_TEST_SUITE_P(Samples, ReleasedRun,
 
 TEST(ReleasedFiles, every_trace_and_recording_is_explained_and_exported) {
     const TemporaryFolder out;
-    for (const std::string name :
-         {"compaction-tombstone", "dup-lost-response", "group-zombie-gc", "kcat"}) {
+    for (const std::string name : {"compaction-tombstone", "dup-lost-response", "group-zombie-gc",
+                                   "kcat", "unclosed-quote"}) {
         const std::string trace = name + ".trace";
         EXPECT_EQ(run_on_samples("explain " + trace).exit, 0) << name;
-        EXPECT_GT(run_on_samples("trace " + trace).lines.size(), 500u) << name;
+        EXPECT_GT(run_on_samples("trace " + trace).lines.size(),
+                  name == "unclosed-quote" ? 100U : 500U)
+            << name;
         for (const char* format : {"jsonl", "html", "svg", "pcap", "sqlite"}) {
             const std::filesystem::path file = std::filesystem::path(out.path()) / name += format;
             const Output exported =
@@ -92,17 +100,6 @@ TEST(ReleasedFiles, every_trace_and_recording_is_explained_and_exported) {
             EXPECT_GT(std::filesystem::file_size(file), 1000u) << name << " " << format;
         }
     }
-}
-
-TEST(ReleasedFiles, the_recording_of_kcat_replays) {
-    const Output replay = run_on_samples("replay kcat.trace");
-    EXPECT_EQ(replay.exit, 0) << replay.text;
-    EXPECT_THAT(replay.text, HasSubstr("df92e3e22fd6c853"));
-}
-
-TEST(ReleasedFiles, a_trace_of_a_scenario_with_an_unclosed_quote_still_replays) {
-    const Output replay = run_on_samples("replay unclosed-quote.trace");
-    EXPECT_EQ(replay.exit, 0) << replay.text;
 }
 
 TEST(ReleasedFiles, a_sweep_file_merges_with_its_counts) {

@@ -98,12 +98,5 @@ TEST_F(RoleSettings, an_old_coordinator_cannot_write_below_min_isr) {
     EXPECT_EQ(run(command + " --set cluster.version=3.7").exit, 0);
 }
 
-TEST_F(RoleSettings, traces_of_release_0_2_0_keep_the_settings_that_worked_there) {
-    for (const char* name : {"lowered-factor-0.2.0.trace", "below-min-isr-0.2.0.trace"}) {
-        const Output output = run("replay " + input_file(name));
-        EXPECT_EQ(output.exit, 0) << output.text;
-    }
-}
-
 }  // namespace
 }  // namespace brokerscope::test

@@ -28,11 +28,5 @@ TEST_F(Versions, a_sweep_of_an_earlier_release_is_not_resumed) {
     EXPECT_EQ(read("sweep/merged.json"), before);
 }
 
-TEST_F(Versions, serve_rejects_a_behavior_level_that_has_no_authorizer) {
-    const Output output = run(R"(serve a.yaml --for 1s --set '"behavior.level"=2')");
-    EXPECT_EQ(output.exit, 2);
-    EXPECT_THAT(output.text, HasSubstr("remove behavior.level"));
-}
-
 }  // namespace
 }  // namespace brokerscope::test

@@ -12,7 +12,7 @@ foreach(unused
         "sim/(app|experiment|live|teach|tell|judge/view|session/inspect)/"
         "sim/scenario/(differences|schema|write)"
         "sim/run/(acts_from_outside|guest_recording)"
-        "sim/session/(action_time|confirmed|journal|recording|replay|served_run|session|stored_|version)"
+        "sim/session/(action_time|confirmed|journal|portable_actions|recording|replay|served_run|session|stored_|version)"
         "sim/judge/trace/(carriers|causal_graph|schema_|stored_schema|trace_difference|trace_file|trace_index)")
     list(FILTER sources EXCLUDE REGEX "^${unused}")
 endforeach()

@@ -30,14 +30,14 @@ RecordingFile::RecordingFile(const Common& common, std::string path, TraceHeader
         report_journal_error(journal.error());
         return;
     }
-    journal_.emplace(*std::move(journal));
+    journal_ = *std::move(journal);
     if (journal_path_ != path_ && !common.quiet)
         report_problem(
             fmt::format("{} will be replaced when the server stops. Until then, this run is in {}.",
                         path_, journal_path_));
 }
 
-void RecordingFile::append_inputs() {
+void RecordingFile::append() {
     if (journal_)
         if (const auto appended = journal_->append(); !appended)
             report_journal_error(
@@ -55,7 +55,7 @@ void RecordingFile::report_journal_error(const std::string& error) const {
 bool RecordingFile::save() {
     run_.recorder().finish();
     // Windows does not replace a file that is open.
-    const bool has_journal = journal_.has_value();
+    const bool has_journal = journal_ != nullptr;
     if (journal_path_ == path_) journal_.reset();
     if (const auto saved = spool_.save(header_); !saved) {
         report_problem(saved.error());

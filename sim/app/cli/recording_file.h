@@ -6,7 +6,7 @@
 #include "sim/app/cli/recording_spool.h"
 #include "sim/session/journal.h"
 
-#include <optional>
+#include <memory>
 #include <string>
 
 namespace brokerscope::sim::cli {
@@ -18,7 +18,8 @@ public:
     /// `run` outlives this.
     RecordingFile(const Common& common, std::string path, TraceHeader header, Run& run);
 
-    void append_inputs();
+    /// Stores what has happened since the last call.
+    void append();
     /// Writes the complete recording. Returns false if it cannot; the journal then stays.
     bool save();
     /// For a server that did not start.
@@ -31,7 +32,7 @@ private:
     TraceHeader header_;
     Run& run_;
     std::string journal_path_;
-    std::optional<Journal> journal_;
+    std::unique_ptr<Journal> journal_;
     RecordingSpool spool_{path_, run_};
 };
 

@@ -239,7 +239,7 @@ int serve(const Common& common, ServeFlags& options) {
         recording = std::make_shared<RecordingFile>(
             common, options.record, trace_header(setup->loaded, options.cluster.choice),
             server.run());
-        server.on_inputs([recording] { recording->append_inputs(); });
+        server.on_progress([recording] { recording->append(); });
     }
     {
         ReadyFile ready_file;
@@ -251,7 +251,6 @@ int serve(const Common& common, ServeFlags& options) {
         Status status(common);
         server.serve([&] {
             status.show(server);
-            server.tell_inputs();  // so that an idle server spools its events too
             return !was_interrupted() && server.run().now() < last &&
                    !(options.controls_by_stdio
                          ? server.control()->has_lost_input()

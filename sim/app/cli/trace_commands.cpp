@@ -108,12 +108,22 @@ int print_trace(const Common& common, const TraceOptions& options) {
 }
 
 /// By whom the trace was made, if trace hashes cannot be compared with ours.
-void name_product(const StoredRun& stored) {
+void name_product(const StoredRun& stored, const Replay& outcome) {
     const TraceHeader own = this_product();
     const TraceHeader& header = stored.trace.header;
+    if (header.product != own.product && outcome.difference) {
+        report_problem(core::printable(
+            fmt::format("this trace is from {}, and {} runs this scenario differently",
+                        header.product, own.product)));
+        report_problem(
+            "the trace is intact: `trace`, `explain` and the GUI show its events as recorded. Only "
+            "the release that wrote it can replay it exactly.");
+        return;
+    }
     if (header.product != own.product || header.codecs != own.codecs)
-        report_problem(fmt::format("recorded by {} ({}); this is {} ({})", header.product,
-                                   header.codecs, own.product, own.codecs));
+        report_problem(
+            core::printable(fmt::format("recorded by {} ({}); this is {} ({})", header.product,
+                                        header.codecs, own.product, own.codecs)));
     else
         report_problem(fmt::format("recorded by an earlier build of {}", own.product));
     report_problem("comparing only the events and fields that both versions know");
@@ -157,10 +167,7 @@ int replay(const Common& common, const std::string& path) {
     if (!stored) return stored.error();
     const auto outcome = sim::replay(*stored, [] { return !was_interrupted(); });
     if (!outcome) return exit_interrupted;
-    if (!stored->is_by_this_product() && !outcome->is_exact) name_product(*stored);
-    if (outcome->skips_audit)
-        report_problem(
-            "the final audit is not compared: the recorded one could not read a partition");
+    if (!stored->is_by_this_product() && !outcome->is_exact) name_product(*stored, *outcome);
     if (common.json)
         print(in_json(*outcome));
     else if (outcome->difference || !common.quiet)

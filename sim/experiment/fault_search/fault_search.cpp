@@ -28,7 +28,7 @@ std::string defect_of(const Report& report) {
 /// Whether the same faults break nothing once the brokers have the fixes of the default release.
 bool is_bug_of_its_release(scenario::Scenario scenario) {
     if (scenario.cluster.fixes.release() >= core::default_release) return false;
-    scenario.cluster.fixes = core::Fixes{}.at(scenario.cluster.fixes.behavior_level());
+    scenario.cluster.fixes = {};
     Run run(std::move(scenario), {.record = false});
     run.finish();
     return run.boot_error().empty() && defect_of(run.report()).empty();

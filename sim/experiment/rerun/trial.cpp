@@ -3,6 +3,7 @@
 #include "sim/experiment/rerun/outcome_listener.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
+#include "sim/session/portable_actions.h"
 
 #include <fmt/format.h>
 
@@ -34,58 +35,6 @@ cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max, core::In
     return made;
 }
 
-std::optional<scenario::MessageFilter>* filter_of(scenario::Action& action) {
-    if (auto* lose = std::get_if<scenario::Lose>(&action.what)) return &lose->filter;
-    if (auto* delay = std::get_if<scenario::Delay>(&action.what)) return &delay->filter;
-    if (auto* hold = std::get_if<scenario::Hold>(&action.what)) return &hold->filter;
-    if (auto* answer = std::get_if<scenario::Answer>(&action.what)) return &answer->filter;
-    return nullptr;
-}
-
-/// A trigger for the message as "the third Produce response from broker-1 to shop".
-std::string describe_message(const Recording& recording, const Flight& flight) {
-    TraceReader reader(recording.store());
-    const bool is_request = flight.kind == trace::Kind::request;
-    std::int64_t nth = 0;
-    for (std::size_t place = reader.lower_bound(core::Instant{}); place < reader.size(); ++place) {
-        const trace::Event& event = reader.at(place);
-        if (event.id > flight.sent_event) break;
-        if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload))
-            nth += sent->from == flight.from && sent->to == flight.to && sent->api == flight.api &&
-                   sent->kind == flight.kind;
-        const auto* idle = std::get_if<trace::Idle>(&event.payload);
-        if (idle != nullptr && idle->api == flight.api &&
-            idle->from == (is_request ? flight.from : flight.to) &&
-            idle->to == (is_request ? flight.to : flight.from))
-            nth += idle->exchanges;
-    }
-    return fmt::format("{{message.sent: {{from: {}, to: {}, api: {}, kind: {}}}, nth: {}}}",
-                       recording.names().text(flight.from), recording.names().text(flight.to),
-                       core::to_string(flight.api), trace::name_of(flight.kind), nth);
-}
-
-/// Input and message numbers hold for one run only. Rewrites a fault that uses them so that it
-/// means the same in a changed run.
-void make_portable(scenario::Fault& fault, const Recording& recording) {
-    auto* at = std::get_if<scenario::AtInstant>(&fault.trigger);
-    if (at == nullptr) return;
-    at->step.reset();
-    std::optional<scenario::MessageFilter>* filter = filter_of(fault.action);
-    if (filter == nullptr || !filter->has_value()) return;
-    const auto& fields = (*filter)->fields;
-    const auto field = std::ranges::find(fields, "message", &scenario::FieldCondition::name);
-    const auto* number = field == fields.end() ? nullptr : std::get_if<std::int64_t>(&field->value);
-    const Flight* flight =
-        number == nullptr ? nullptr : recording.flights().find(trace::MessageId{*number});
-    if (flight == nullptr) return;
-    const auto model = scenario::load_fault(
-        fmt::format("{{when: {}, do: lose}}", describe_message(recording, *flight)),
-        recording.scenario());
-    if (!model) return;
-    fault.trigger = model->trigger;
-    filter->reset();
-}
-
 }  // namespace
 
 std::optional<cause::Reruns> reruns_of(const Recording& recording, std::function<bool()> go_on) {
@@ -95,7 +44,8 @@ std::optional<cause::Reruns> reruns_of(const Recording& recording, std::function
         add_growth(reruns.scenario, edit.action);
         reruns.scenario.faults.push_back(edit);
     }
-    for (scenario::Fault& fault : reruns.scenario.faults) make_portable(fault, recording);
+    reruns.scenario.faults = portable(std::move(reruns.scenario.faults), recording.scenario(),
+                                      TraceReader(recording.store()));
     reruns.needs_control =
         recording.file() != nullptr || reruns.scenario.faults != recording.scenario().faults;
     reruns.run = [go_on](const scenario::Scenario& scenario, std::uint64_t work_max) {

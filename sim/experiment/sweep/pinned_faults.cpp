@@ -128,7 +128,7 @@ void pin_times(scenario::Fault& fault, const Firing& firing, std::size_t number,
                core::Duration resolution) {
     const auto rounded = [&](std::int64_t ns) { return ns - ns % resolution.ns; };
     if (has_drawn_time(fault)) {
-        fault.trigger = scenario::AtInstant{core::Instant{rounded(firing.time.ns)}, {}};
+        fault.trigger = scenario::AtInstant{core::Instant{rounded(firing.time.ns)}};
     } else if (auto* on = std::get_if<scenario::OnEvent>(&fault.trigger)) {
         // An action may need the message that triggers it, so the event stays.
         const std::int64_t nth =

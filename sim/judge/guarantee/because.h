@@ -183,8 +183,6 @@ inline constexpr std::string_view real_client_processing =
 inline constexpr std::string_view real_client_may_retry =
     msg("an unacknowledged record was written, and an equal record that followed may be a retry")
         .english;
-inline constexpr std::string_view real_client_transactions =
-    msg("a real client tried to use transactions, which are not supported").english;
 inline constexpr std::string_view shared_client_id =
     msg("several producers share a client.id").english;
 

@@ -53,12 +53,6 @@ void weaken(std::string& value, const scenario::Action& action, std::string_view
 
 }  // namespace
 
-bool reassigns(const scenario::Action& action) {
-    return may_be(action, [](const scenario::Action& one) {
-        return std::holds_alternative<scenario::Reassign>(one.what);
-    });
-}
-
 bool changes_settings(const scenario::Action& action) {
     if (const auto* one_of = std::get_if<scenario::OneOf>(&action.what))
         return std::ranges::any_of(one_of->actions, changes_settings);

@@ -39,8 +39,6 @@ bool resets_to_earliest(const scenario::Client& client);
 /// Does it elect a leader that may not be in sync, now or as one of several choices?
 bool asks_unclean_election(const scenario::Action& action);
 
-/// Is it a `reassign`, now or as one of several choices?
-bool reassigns(const scenario::Action& action);
 /// Is it a `set-config`, now or as one of several choices?
 bool changes_settings(const scenario::Action& action);
 

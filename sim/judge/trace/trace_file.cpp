@@ -29,6 +29,8 @@ enum BlockType : std::uint8_t {
     schema_text = 'S',
     names = 'N',
     events = 'E',
+    short_events = 'e',
+    more_pairs = 'h',
     inputs = 'i',
     footer = 'F'
 };
@@ -110,6 +112,37 @@ core::Bytes block_of(BlockType type, core::BytesView content) {
     return block;
 }
 
+void write_pairs(Writer& content, const HeaderPairs& pairs) {
+    content.number(pairs.size());
+    for (const auto& [key, value] : pairs) {
+        content.text(key);
+        content.text(value);
+    }
+}
+
+/// They are the last thing of their block.
+bool read_pairs(Reader& content, HeaderPairs& into) {
+    for (std::uint64_t i = content.count(); i > 0; --i) {
+        std::string key = content.text();
+        std::string value = content.text();
+        into.emplace_back(std::move(key), std::move(value));
+    }
+    return content.done();
+}
+
+core::Bytes chunk_block(BlockType type, const TraceChunk& chunk) {
+    Writer content;
+    content.number(chunk.count);
+    content.word(chunk.first.value);
+    content.word(chunk.last.value);
+    content.word(static_cast<std::uint64_t>(chunk.from.ns));
+    content.word(static_cast<std::uint64_t>(chunk.until.ns));
+    content.raw(chunk.bytes());
+    return block_of(type, content.view());
+}
+
+core::Bytes schema_block() { return block_of(schema_text, core::as_bytes(to_text(own_schema()))); }
+
 core::Bytes header_block(const TraceHeader& described) {
     Writer content;
     content.number(trace_format);
@@ -120,11 +153,7 @@ core::Bytes header_block(const TraceHeader& described) {
     content.word(described.seed);
     content.number(described.edits.size());
     for (const std::string& edit : described.edits) content.text(edit);
-    content.number(described.more.size());
-    for (const auto& [key, value] : described.more) {
-        content.text(key);
-        content.text(value);
-    }
+    write_pairs(content, described.more);
     return block_of(header, content.view());
 }
 
@@ -160,13 +189,8 @@ bool read_header(core::BytesView bytes, TraceHeader& into, std::uint64_t& versio
     into.variant = content.text();
     into.seed = content.word();
     for (std::uint64_t i = content.count(); i > 0; --i) into.edits.push_back(content.text());
-    for (std::uint64_t i = content.count(); i > 0; --i) {
-        std::string key = content.text();
-        std::string value = content.text();
-        into.more.emplace_back(std::move(key), std::move(value));
-    }
     reason = "its header is damaged";
-    return content.done();
+    return read_pairs(content, into.more);
 }
 
 bool read_footer(core::BytesView bytes, TraceHash& hash) {
@@ -337,6 +361,16 @@ bool FileReader::take(BlockType type, core::BytesView content) {
         case schema_text: return take_schema(content);
         case names: return take_names(content);
         case events: return take_events(content);
+        case short_events:
+            // The store has only full chunks, so these events are coded again.
+            if (loaded_.schema.kinds.empty() || (!bridge_ && last_id_)) return false;
+            if (!bridge_) bridge_.emplace(loaded_.schema);
+            was_full_ = true;
+            return take_events(content);
+        case more_pairs: {
+            Reader pairs(content);
+            return read_pairs(pairs, loaded_.header.more);
+        }
         case inputs:
             loaded_.inputs.insert(loaded_.inputs.end(), content.begin(), content.end());
             return true;
@@ -387,15 +421,23 @@ using HostFile = std::unique_ptr<std::FILE, CloseFile>;
 
 }  // namespace
 
-core::Bytes events_block(const TraceChunk& chunk) {
+core::Bytes events_block(const TraceChunk& chunk) { return chunk_block(events, chunk); }
+
+core::Bytes short_events_block(const TraceChunk& chunk) { return chunk_block(short_events, chunk); }
+
+core::Bytes names_block(const trace::NameTable& table, std::size_t first) {
+    Writer texts;
+    texts.number(first);
+    texts.number(table.size() - first);
+    for (std::size_t i = first; i < table.size(); ++i)
+        texts.text(table.text(trace::Name{static_cast<std::uint32_t>(i)}));
+    return block_of(names, texts.view());
+}
+
+core::Bytes pairs_block(const HeaderPairs& pairs) {
     Writer content;
-    content.number(chunk.count);
-    content.word(chunk.first.value);
-    content.word(chunk.last.value);
-    content.word(static_cast<std::uint64_t>(chunk.from.ns));
-    content.word(static_cast<std::uint64_t>(chunk.until.ns));
-    content.raw(chunk.bytes());
-    return block_of(events, content.view());
+    write_pairs(content, pairs);
+    return block_of(more_pairs, content.view());
 }
 
 bool write_trace(const TraceHeader& described, const TraceStore& store, const ByteSink& out,
@@ -413,13 +455,8 @@ bool write_trace(const TraceHeader& described, const BlockSource& earlier, const
         return out(block);
     };
     if (!out(core::as_bytes(magic)) || !put(header_block(described))) return false;
-    if (!put(block_of(schema_text, core::as_bytes(to_text(own_schema()))))) return false;
-    Writer texts;
-    texts.number(1);  // the empty name is always there
-    texts.number(store.names().size() - 1);
-    for (std::uint32_t i = 1; i < store.names().size(); ++i)
-        texts.text(store.names().text(trace::Name{i}));
-    if (!put(block_of(names, texts.view()))) return false;
+    // The empty name is always there.
+    if (!put(schema_block()) || !put(names_block(store.names(), 1))) return false;
     if (!earlier(put)) return false;
     for (std::size_t i = 0; i < store.chunk_count(); ++i)
         if (!put(events_block(store.chunk(i)))) return false;
@@ -430,10 +467,11 @@ bool write_trace(const TraceHeader& described, const BlockSource& earlier, const
 }
 
 core::Bytes trace_beginning(const TraceHeader& described) {
-    core::Bytes bytes = header_block(described);
-    const core::BytesView first = core::as_bytes(magic);
-    bytes.insert(bytes.begin(), first.begin(), first.end());
-    return bytes;
+    Writer bytes;
+    bytes.raw(core::as_bytes(magic));
+    bytes.raw(header_block(described));
+    bytes.raw(schema_block());
+    return {bytes.view().begin(), bytes.view().end()};
 }
 
 core::Bytes inputs_block(core::BytesView came) { return block_of(inputs, came); }

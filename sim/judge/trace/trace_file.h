@@ -9,6 +9,8 @@
 //     'N'  names       those that the blocks behind use first
 //     'E'  events      one chunk: count, first and last id, from, until, coded events
 //     'i'  inputs      what came from outside the run (sim/run/guest_recording.h), in pieces
+//     'e'  events      like 'E', but of any count; only in a journal (sim/session/journal.h)
+//     'h'  header      more of the header's pairs; only in a journal
 //     'F'  footer      events, hash, checkpoints, offset of each 'E' block
 //
 // Numbers are big-endian; the content's own integers are Kafka's varints. A file that was cut or
@@ -34,6 +36,8 @@
 
 namespace brokerscope::sim {
 
+using HeaderPairs = std::vector<std::pair<std::string, std::string>>;
+
 /// What a run was made of: whoever has this can run it again.
 struct TraceHeader {
     std::string product;   ///< `brokerscope 0.1.0`
@@ -43,7 +47,7 @@ struct TraceHeader {
     std::uint64_t seed = 0;
     std::vector<std::string> edits;  ///< each as YAML of the scenario file, in order
     /// Further pairs (a `--set`, a path); readers keep what they do not know.
-    std::vector<std::pair<std::string, std::string>> more;
+    HeaderPairs more;
     friend bool operator==(const TraceHeader&, const TraceHeader&) = default;
 };
 
@@ -74,10 +78,15 @@ using ByteSink = std::function<bool(core::BytesView)>;
 /// Writes all that `store` holds (a recorder must have finished). False if `out` failed.
 [[nodiscard]] bool write_trace(const TraceHeader& header, const TraceStore& store,
                                const ByteSink& out, core::BytesView inputs = {});
-/// For a file that grows while its run lasts: how it begins, and what is appended for more inputs.
+/// For a file that grows while its run lasts: how it begins, and the blocks that are appended.
 core::Bytes trace_beginning(const TraceHeader& header);
 core::Bytes inputs_block(core::BytesView inputs);
+/// The names from number `first` on.
+core::Bytes names_block(const trace::NameTable& table, std::size_t first);
+core::Bytes pairs_block(const HeaderPairs& pairs);
+/// Only the last `events_block` of a file may be short of a full chunk. Any of the others may be.
 core::Bytes events_block(const TraceChunk& chunk);
+core::Bytes short_events_block(const TraceChunk& chunk);
 
 /// Passes such blocks to the sink, one at a time. False if that failed.
 using BlockSource = std::function<bool(const ByteSink&)>;

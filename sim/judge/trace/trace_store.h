@@ -67,6 +67,11 @@ public:
         sealed_ = sealed_bytes_ = 0;
         return std::exchange(chunks_, {});
     }
+    /// Removes all entries. Later ones start a new chunk.
+    void clear() {
+        take_sealed();
+        open_.size = open_.count = 0;
+    }
 
 private:
     void seal();

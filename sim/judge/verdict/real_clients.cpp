@@ -45,23 +45,6 @@ std::optional<Promise> possible_retry(const scenario::Client& client, const Scop
     return std::nullopt;
 }
 
-std::optional<Promise> hidden_by_producer(Check check, const scenario::Client& client,
-                                          const ScopeFilter& scope,
-                                          const scenario::Scenario& scenario,
-                                          const RunFacts& facts) {
-    if (!client.producer) return std::nullopt;
-    // Release 0.1.0 rejected transactions, so nobody knows which topics they would have written to.
-    const bool is_in_scope = scope.name() == client.id || scenario.client(scope.name()) == nullptr;
-    if (client.producer->config.contains("transactional.id") && is_in_scope &&
-        !scenario.cluster.fixes.has(core::BehaviorLevel::release_0_2) &&
-        is_one_of(check,
-                  {Check::lost_acked, Check::lost_unheard, Check::dup_log, Check::order_log}))
-        return Promise{.because = std::string(because::real_client_transactions),
-                       .subject = client.id};
-    if (!is_one_of(check, {Check::dup_log, Check::dup_effect})) return std::nullopt;
-    return possible_retry(client, scope, facts);
-}
-
 /// Every fetch at an unexpected offset is traced as a seek, which excuses it from the poll checks.
 std::string_view hidden_by_move(Check check, const PositionReset& move) {
     if (is_one_of(check, {Check::lost_effect, Check::dup_effect, Check::order_key,
@@ -129,7 +112,8 @@ std::optional<Promise> unobservable(Check check, const ScopeFilter& scope,
     std::set<trace::Name> real;
     for (const scenario::Client& client : scenario.clients) {
         if (!client.is_real()) continue;
-        if (auto reason = hidden_by_producer(check, client, scope, scenario, facts)) return reason;
+        if (client.producer && is_one_of(check, {Check::dup_log, Check::dup_effect}))
+            if (auto reason = possible_retry(client, scope, facts)) return reason;
         if (const trace::Name* name = facts.names.find(client.id)) real.insert(*name);
     }
     return real.empty() ? std::nullopt : hidden_by_consumers(check, real, scope, facts);

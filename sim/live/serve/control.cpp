@@ -125,7 +125,7 @@ Control::Result Control::act(const ordered_json& asked) {
     if (!is_timed) entry["at"] = "0s";
     const auto number = perform_act(run_, json_text(entry));
     if (!number) return std::unexpected(number.error());
-    server_.tell_inputs();
+    server_.report_progress();
     return fmt::format("\"fault\": {}", *number);
 }
 

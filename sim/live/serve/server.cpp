@@ -34,10 +34,6 @@ core::WallTime wall_clock() {
 
 std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scenario scenario,
                                                                   ServerOptions options) {
-    // An earlier level would ignore the authorizer, and leave the port open.
-    if (!scenario.cluster.fixes.has(core::BehaviorLevel::release_0_3))
-        return std::unexpected(
-            "real clients need behavior level 3 or later; remove behavior.level from the scenario");
     options.gateway.ports.resize(scenario.cluster.brokers.size());
     options.gateway.release = scenario.cluster.fixes.release();
     options.gateway.is_recorded = options.records;
@@ -167,7 +163,8 @@ bool Server::catch_up() {
     do {
         run_->run_until(std::min(now, run_->now() + slice));
         gate_.release(run_->now());
-        if (switchboard_.release()) tell_inputs();
+        switchboard_.release();
+        report_progress();
         for (std::size_t broker = 0; broker < endpoints().size(); ++broker)
             gateway_->set_listening(broker, run_->guests()->is_listening(broker));
         gateway_->flush();
@@ -184,7 +181,7 @@ std::vector<GuestInput> Server::take(std::chrono::milliseconds at_most) {
     catch_up();
     if (const core::Duration jump = time_.take_wall_jump(); jump != core::Duration{}) {
         run_->receive({.kind = GuestInput::Kind::clock, .gain = jump});
-        tell_inputs();
+        report_progress();
     }
     inputs.insert(inputs.begin(), deferred_.begin(), deferred_.end());
     deferred_.clear();
@@ -201,12 +198,12 @@ void Server::serve_meanwhile(std::chrono::milliseconds at_most) {
 
 void Server::deliver(const GuestInput& input) {
     switchboard_.deliver(input);
-    tell_inputs();
+    report_progress();
     gateway_->flush();
 }
 
-void Server::tell_inputs() const {
-    if (on_inputs_) on_inputs_();
+void Server::report_progress() const {
+    if (on_progress_) on_progress_();
 }
 
 void Server::skip(core::Duration time) {
@@ -222,7 +219,7 @@ std::optional<core::SharedBytes> Server::exchange(std::size_t broker, core::Byte
            RealTime::Clock::now() < deadline)
         serve_meanwhile(std::chrono::milliseconds(1));
     auto response = switchboard_.close_own(link);
-    tell_inputs();
+    report_progress();
     return response;
 }
 

@@ -59,9 +59,9 @@ public:
     void serve_meanwhile(std::chrono::milliseconds at_most);
     /// From now on, what clients send during such a wait is kept for the next `take`.
     void defer_clients() { defers_clients_ = true; }
-    /// `listener` is called after inputs, before any client hears of their effects.
-    void on_inputs(std::function<void()> listener) { on_inputs_ = std::move(listener); }
-    void tell_inputs() const;
+    /// `listener` is called after inputs and events, before any client hears of their effects.
+    void on_progress(std::function<void()> listener) { on_progress_ = std::move(listener); }
+    void report_progress() const;
     /// Sends everybody away and brings the run to its end; `go_on` may stop that.
     void end(const std::function<bool()>& go_on);
     /// After `end`, shuts the cluster down cleanly, so that its data needs no recovery.
@@ -97,7 +97,7 @@ private:
     std::unique_ptr<Run> run_;
     std::unique_ptr<Control> control_;
     RealTime time_;
-    std::function<void()> on_inputs_;
+    std::function<void()> on_progress_;
     std::size_t advice_told_ = 0;
     bool defers_clients_ = false;
     std::vector<GuestInput> deferred_;

@@ -59,15 +59,11 @@ void Switchboard::deliver(const GuestInput& input) {
     pass(input);
 }
 
-bool Switchboard::release() {
-    bool has_passed = false;
+void Switchboard::release() {
     for (auto& [link, requests] : held_)
-        for (; !requests.empty() && !must_wait(requests.front()); requests.pop_front()) {
+        for (; !requests.empty() && !must_wait(requests.front()); requests.pop_front())
             pass(requests.front());
-            has_passed = true;
-        }
     std::erase_if(held_, [](const auto& entry) { return entry.second.empty(); });
-    return has_passed;
 }
 
 void Switchboard::pass(const GuestInput& input) {

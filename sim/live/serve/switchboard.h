@@ -31,8 +31,8 @@ public:
     /// is held back until the connection's earlier requests have their responses. The client cannot
     /// tell, because a broker also handles one request of a connection at a time.
     void deliver(const GuestInput& input);
-    /// Passes on the held requests that need not wait any longer. Returns whether there were any.
-    bool release();
+    /// Passes on the held requests that need not wait any longer.
+    void release();
 
     /// Has the run yet to respond to the connection's latest request?
     bool awaits_response(GuestLink link) const;

@@ -102,12 +102,12 @@ namespace {
 
 bool is_lasting(const FaultView& seen, const scenario::Fault& fault) {
     const bool on_one = std::visit(
-        [](const auto& what) {
+        [&](const auto& what) {
             using T = std::decay_t<decltype(what)>;
             if constexpr (std::is_same_v<T, scenario::Lose> || std::is_same_v<T, scenario::Answer>)
-                return !what.filter || names_one_message(*what.filter);
+                return is_on_one_message(fault.action);
             else if constexpr (std::is_same_v<T, scenario::Delay>)
-                return what.by && (!what.filter || names_one_message(*what.filter));
+                return what.by && is_on_one_message(fault.action);
             else
                 return false;
         },
@@ -128,17 +128,11 @@ bool is_lasting(const FaultView& seen, const scenario::Fault& fault) {
 
 }  // namespace
 
-bool names_one_message(const scenario::MessageFilter& filter) {
-    return std::ranges::any_of(filter.fields, [](const scenario::FieldCondition& condition) {
-        return condition.name == "message";
-    });
-}
-
 bool is_on_one_message(const Action& action) {
     return std::visit(
-        [](const auto& what) {
-            if constexpr (requires { names_one_message(*what.filter); })
-                return what.filter && names_one_message(*what.filter);
+        [&](const auto& what) {
+            if constexpr (requires { what.filter; })
+                return !what.filter || scenario::message_number(action).has_value();
             else
                 return false;
         },

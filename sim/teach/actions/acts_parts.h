@@ -14,7 +14,6 @@
 namespace brokerscope::sim {
 
 scenario::NodeRefs node_ref(std::string_view name);
-bool names_one_message(const scenario::MessageFilter& filter);
 scenario::Action lose_message(std::int64_t message, scenario::Notice notice);
 scenario::Action hold_message(std::int64_t message);
 scenario::Action answer_message(std::int64_t message, core::ErrorCode error);

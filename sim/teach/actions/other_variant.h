@@ -8,7 +8,7 @@
 
 namespace brokerscope::sim {
 
-/// Runs `other` with the actions that a user took in `acted`, at the same times. Null if one of
+/// Runs `other` with the actions that a user took in `acted`. Null if one of
 /// them is not valid there, or if `go_on` said no.
 std::shared_ptr<const Recording> with_actions_of(const Recording& acted, scenario::Scenario other,
                                                  const std::function<bool()>& go_on = {});

@@ -5,18 +5,19 @@
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/teach/document/saved_moment.h"
-#include "sim/teach/document/text_edits.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <sstream>
 
 namespace brokerscope::sim {
 
 namespace {
 
-/// The version, the behavior level (from version 2 on), the time, the event and the layers follow.
+/// The version, the time, the event and the layers follow. Version 2 has a number after the
+/// version, which only release 0.4.0 reads.
 constexpr std::string_view continuation_marker = "\n# sandbox-continues ";
 /// The audit is an event that the main phase never sees.
 constexpr std::string_view never_seen = "audit.ended";
@@ -34,7 +35,7 @@ Continuation continuation_of(const Recording& recording, core::Instant time,
                              trace::EventId cursor) {
     ASSERT(!recording.was_served());
     scenario::Scenario story = recording.scenario();
-    story.faults.insert(story.faults.end(), recording.edits().begin(), recording.edits().end());
+    std::ranges::move(recording.portable_edits(), std::back_inserter(story.faults));
     story.expect = {};
     // The continued run does not settle, so whatever settling has done by now becomes a fault.
     TraceReader reader(recording.store());
@@ -59,7 +60,7 @@ Continuation continuation_of(const Recording& recording, core::Instant time,
                                        .written_kind = std::string(never_seen)};
     story.duration =
         std::max(story.duration, core::seconds(time.ns / core::seconds(1).ns) + headroom);
-    return {scenario::to_yaml(story, {.behavior_level = !recording.edits().empty()}), time, cursor};
+    return {scenario::to_yaml(story), time, cursor};
 }
 
 std::string with_moment(std::string text, const Recording& run, core::Instant time,
@@ -67,9 +68,7 @@ std::string with_moment(std::string text, const Recording& run, core::Instant ti
     const scenario::Scenario& story = run.scenario();
     if (!story.until || story.until->written_kind != never_seen) return text;
     if (text.ends_with('\n')) text.pop_back();
-    text +=
-        fmt::format("{}2 {} {} {}", continuation_marker,
-                    core::number_of(story.cluster.fixes.behavior_level()), time.ns, event.value);
+    text += fmt::format("{}2 4 {} {}", continuation_marker, time.ns, event.value);
     for (const std::string& layer : layers) text += " " + layer;
     return text + "\n";
 }
@@ -82,15 +81,12 @@ std::optional<Continuation> parse_continuation(std::string_view file) {
     read.text.erase(start, line.size());
     std::istringstream fields(line.substr(continuation_marker.size()));
     int version = 0;
-    std::int64_t level = core::number_of(core::BehaviorLevel::release_0_3);
     if (!(fields >> version) || version < 1 || version > 2) return std::nullopt;
-    if (version == 2) fields >> level;
-    if (!core::behavior_level_from(level) || !(fields >> read.time.ns >> read.event.value) ||
-        read.time.ns < 0 || read.time.ns > INT64_MAX / 2)
+    if (std::int64_t ignored = 0; version == 2) fields >> ignored;
+    if (!(fields >> read.time.ns >> read.event.value) || read.time.ns < 0 ||
+        read.time.ns > INT64_MAX / 2)
         return std::nullopt;
     for (std::string word; fields >> word;) read.layers.push_back(word);
-    read.text = with_setting_in_text(read.text, fmt::format(R"("behavior.level"={})", level))
-                    .value_or(read.text);
     return read;
 }
 

@@ -145,11 +145,6 @@ std::optional<std::string> saved_text(const RunDocument& document, const Recordi
     const auto whole = scenario::load(run.save(), path);
     if (!own || !whole) return std::nullopt;
     std::optional<std::string> text = document.text;
-    // An action names the input before which it happened, and later releases may count differently.
-    if (!run.edits().empty())
-        text = with_setting_in_text(*text,
-                                    fmt::format(R"("behavior.level"={})",
-                                                number_of(whole->cluster.fixes.behavior_level())));
     for (const scenario::Fault& fault : whole->faults | std::views::drop(own->faults.size()))
         if (text) text = with_fault_in_text(*text, scenario::to_yaml(fault));
     if (!text) return std::nullopt;

@@ -70,9 +70,6 @@ std::expected<RunSearch, std::string> RunSearch::start(const Recording& recordin
         recording.save(), "the search",
         {.sets = {"expect=null", fmt::format("expect={{guarantee: {}}}", question.guarantee)}});
     if (!story) return std::unexpected(story.error().list().front().message);
-    // An action names the input before which it happened, and another fault shifts the inputs.
-    for (scenario::Fault& fault : story->faults)
-        if (auto* trigger = std::get_if<scenario::AtInstant>(&fault.trigger)) trigger->step.reset();
     RunOutcome alone = outcome_alone(*story, go_on);
     const bool omits =
         is_failure(alone.fate) && std::erase_if(story->faults, is_injected_failure) > 0;

@@ -10,12 +10,11 @@ namespace trace = core::trace;
 using Write = scenario::DatabaseSpec::Write;
 
 OrderTable::OrderTable(core::Env& env, const scenario::DatabaseSpec& spec, core::Producer& producer,
-                       ReportedRows& reported, core::Fixes fixes)
+                       ReportedRows& reported)
     : env_(env),
       spec_(spec),
       producer_(producer),
       reported_(reported),
-      retries_timeouts_(fixes.has(core::BehaviorLevel::release_0_2)),
       table_(env.tracer().intern(spec.topic)),
       relay_(env.clock(), [this] { relay(); }) {}
 
@@ -113,7 +112,7 @@ bool OrderTable::send(const OutboxMessage& message) {
     }
     in_flight_.erase(message.id.number);
     if (result.status == core::SendStatus::blocked) return false;
-    if (retries_timeouts_ && result.error == core::ErrorCode::request_timed_out) return false;
+    if (result.error == core::ErrorCode::request_timed_out) return false;
     // It can never be sent: somebody has to look at it.
     env_.tracer().emit(trace::AlarmRaised{record.number, 1});
     return true;

@@ -23,7 +23,7 @@ class OrderTable {
 public:
     /// What it refers to outlives it. `spec.topic` is the name of topic and table.
     OrderTable(core::Env& env, const scenario::DatabaseSpec& spec, core::Producer& producer,
-               ReportedRows& reported, core::Fixes fixes = {});
+               ReportedRows& reported);
 
     void start();
     /// A record was made. True: it is to be sent now.
@@ -53,7 +53,6 @@ private:
     const scenario::DatabaseSpec& spec_;
     core::Producer& producer_;
     ReportedRows& reported_;
-    bool retries_timeouts_;
     std::unique_ptr<ApplicationDatabase> database_;
     core::trace::Name table_;
     core::Producer::Topic topic_;

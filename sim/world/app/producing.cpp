@@ -330,7 +330,6 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
               [this](std::int64_t record, core::ErrorCode error) { on_called(record, error); }),
       close_timeout_(env.clock(), [this] { std::exchange(close_, nullptr)(core::Duration{0}); }) {
     const bool is_transactional = !options.config.transactional_id.empty();
-    const core::Fixes fixes = options.fixes;
     const bool has_topic = std::ranges::any_of(
         spec.send, [](const scenario::Send& entry) { return entry.calls.empty(); });
     if (has_topic)
@@ -343,7 +342,7 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
     for (const scenario::DatabaseSpec& table : spec.database)
         if (producer_)
             tables_.emplace(table.topic, std::make_unique<OrderTable>(env, table, *producer_,
-                                                                      rows[table.topic], fixes));
+                                                                      rows[table.topic]));
     for (const scenario::Send& entry : spec.send) add_entry(entry);
     for (const scenario::Send& entry : told) add_entry(entry);
     if (first_life) return;
@@ -351,8 +350,7 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
     if (spec.on_restart == scenario::OnRestart::resend)
         for (const auto& [from, to] : outbox_.unanswered())
             for (std::int64_t number = from; number < to; ++number) resend_.push_back(number);
-    if (spec.on_restart != scenario::OnRestart::again &&
-        fixes.has(core::BehaviorLevel::release_0_2))
+    if (spec.on_restart != scenario::OnRestart::again)
         for (const auto& entry : entries_) entry->resume();
 }
 

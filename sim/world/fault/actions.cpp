@@ -124,7 +124,7 @@ std::string Injector::Impl::written_target(const scenario::Action& action, const
     return std::visit(
         [&](const auto& what) {
             if constexpr (OnMessages<decltype(what)>)
-                if (hand != nullptr && !what.filter)
+                if (hand != nullptr && (hand->is_flying || !what.filter))
                     return fmt::format("{} {}", core::to_string(hand->message.api),
                                        trace::name_of(hand->message.kind));
             return target_of(what);

@@ -15,25 +15,33 @@ sim::Notice notice_of(scenario::Notice notice) {
     return notice == scenario::Notice::silence ? sim::Notice::silence : sim::Notice::reset;
 }
 
-/// The one message that a filter names by its number.
-std::optional<trace::MessageId> named_message(const scenario::MessageFilter& filter) {
-    for (const scenario::FieldCondition& condition : filter.fields)
-        if (condition.name == "message")
-            if (const auto* number = std::get_if<std::int64_t>(&condition.value))
-                return trace::MessageId{*number};
-    return std::nullopt;
-}
-
 }  // namespace
+
+/// The events are the same whether an action names its message by number or through `after`.
+void Injector::Impl::fire_on_time(const Work& work) {
+    Armed& armed = armed_[static_cast<std::size_t>(work.fault)];
+    const auto message = work.message ? work.message : scenario::message_number(armed.fault.action);
+    const auto flying = message ? world_.network().flying(*message) : std::nullopt;
+    if (!flying) {
+        fire(armed, work.cause, nullptr);
+        return;
+    }
+    const Hand hand{flying->message, flying->sent, flying->bytes, false, true};
+    fire(armed, flying->sent, &hand);
+}
 
 /// To the messages that the filter names, those to come included; without one, to the message in
 /// hand.
 Verdict Injector::Impl::act_on_messages(const std::optional<scenario::MessageFilter>& filter,
                                         const Doing& doing) {
-    if (!filter)
-        return doing.hand != nullptr && !doing.hand->is_taken ? treat(doing, *doing.hand)
-                                                              : Verdict{};
-    if (const auto one = named_message(*filter); one && act_on_flying(*one, *filter, doing))
+    if (!filter) {
+        if (doing.hand == nullptr || doing.hand->is_taken) return {};
+        if (!doing.hand->is_flying) return treat(doing, *doing.hand);
+        act_on_flying(doing.hand->message.message, {}, doing);
+        return {};
+    }
+    if (const auto one = scenario::message_number(doing.action);
+        one && act_on_flying(*one, *filter, doing))
         return {};
     FaultEffect& effect = doing.effect;
     effect.filter = *filter;

@@ -8,6 +8,8 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
+#include <vector>
 
 namespace brokerscope::sim {
 
@@ -28,7 +30,8 @@ struct Work {
     NodeId node;
     core::trace::Touched touched = core::trace::Touched::connection;
     scenario::ClockForward forward;
-    std::int64_t step = 0;  ///< of `forward`: how many are done
+    std::int64_t step = 0;                          ///< of `forward`: how many are done
+    std::optional<core::trace::MessageId> message;  ///< of `fire`: the one that its trigger names
 };
 
 class Agenda {
@@ -48,8 +51,14 @@ public:
     }
     bool empty() const { return works_.empty(); }
     template <class Predicate>
-    void remove_if(Predicate&& predicate) {
-        std::erase_if(works_, [&](const auto& entry) { return predicate(entry.second); });
+    std::vector<Work> take_if(const Predicate& predicate) {
+        std::vector<Work> taken;
+        for (auto at = works_.begin(); at != works_.end();)
+            if (predicate(at->second))
+                taken.push_back(std::move(works_.extract(at++).mapped()));
+            else
+                ++at;
+        return taken;
     }
 
 private:

@@ -75,7 +75,6 @@ void Injector::Impl::touch_attempts(FaultEffect& effect, std::optional<NodeId> o
 }
 
 void Injector::Impl::touch_attempts_of(NodeId ending) {
-    if (!scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2)) return;
     for (const std::shared_ptr<FaultEffect>& effect : effects_)
         if (effect->active) touch_attempts(*effect, ending);
 }
@@ -117,8 +116,7 @@ void Injector::Impl::start_on_mended(NodeId node, trace::EventId cause) {
 }
 
 void Injector::Impl::start_again(NodeId node, const FaultEffect& effect) {
-    const bool is_back = scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2) &&
-                         last_starts_[world_.names().intern(world_.name(node))] > effect.fired;
+    const bool is_back = last_starts_[world_.names().intern(world_.name(node))] > effect.fired;
     if (!world_.has_process(node))
         world_.start(node, effect.fired);
     else if (!is_back && std::holds_alternative<scenario::Shutdown>(
@@ -197,8 +195,8 @@ void Injector::Impl::end_on(const std::set<trace::Name>& core) {
 
 void Injector::Impl::settle(scenario::Settle how) {
     for (Armed& armed : armed_) armed.disarmed = true;
-    waiting_for_step_.clear();
-    agenda_.remove_if([](const Work& work) {
+    awaited_messages_ = 0;
+    agenda_.take_if([](const Work& work) {
         return work.kind == Work::Kind::fire || work.kind == Work::Kind::forward;
     });
     if (how == scenario::Settle::none) return;

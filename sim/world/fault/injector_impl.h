@@ -33,7 +33,7 @@ public:
     void settle(scenario::Settle how);
     bool matches(const scenario::EventMatch& match, const core::trace::Event& event);
     bool has_timed_work() const {
-        return !agenda_.empty() || !waiting_for_step_.empty() || !restarting_.empty() ||
+        return !agenda_.empty() || !restarting_.empty() ||
                (!removed_.empty() && world_.now() < rejoin_by_);
     }
     bool has_lasting_effects() const;
@@ -54,7 +54,8 @@ private:
         const core::trace::Message& message;
         core::trace::EventId event;
         core::BytesView bytes;
-        bool is_taken = false;  ///< by an earlier fault
+        bool is_taken = false;   ///< by an earlier fault
+        bool is_flying = false;  ///< the network does not ask, so it has to be told
     };
 
     // When (triggers.cpp).
@@ -72,6 +73,7 @@ private:
     bool matches(const scenario::MessageFilter& filter, const Hand& hand) const;
     void judge_ends(const core::trace::Event& event);
     void plan(core::Instant at, Work work);
+    void plan_after(const Armed& armed, const core::trace::Event& event);
     void run_due();
     void on_input_ended(NodeId node);
     void track_connections(const core::trace::Event& event);
@@ -94,6 +96,8 @@ private:
     };
     /// Does the fault's action; with a message in hand, what becomes of it.
     Verdict fire(Armed& armed, core::trace::EventId cause, const Hand* hand);
+    /// The same when its time has come. Its message, if it has one, is in flight or gone by then.
+    void fire_on_time(const Work& work);
 
     Verdict act(const scenario::Lose& lose, const Doing& doing);
     Verdict act(const scenario::Delay& delay, const Doing& doing);
@@ -224,7 +228,7 @@ private:
     std::vector<std::vector<std::size_t>> by_kind_;  // armed faults that wait for an event
     Agenda agenda_;
     std::set<core::Instant> wakes_;
-    std::vector<std::int32_t> waiting_for_step_;
+    std::size_t awaited_messages_ = 0;                   // work in the agenda that has a `message`
     std::vector<std::shared_ptr<FaultEffect>> effects_;  // active ones, in the order of firing
     std::vector<FaultRow> ledger_;
     std::map<core::trace::LinkId, std::pair<core::trace::Name, core::trace::Name>> connections_;

@@ -39,6 +39,19 @@ bool asks_for_record(const scenario::Fault& fault) {
     return asks;
 }
 
+bool takes_message_of_trigger(const scenario::Action& action) {
+    return std::visit(
+        []<class What>(const What& what) {
+            if constexpr (std::is_same_v<What, scenario::OneOf>)
+                return std::ranges::any_of(what.actions, takes_message_of_trigger);
+            else if constexpr (OnMessages<What>)
+                return !what.filter;
+            else
+                return false;
+        },
+        action.what);
+}
+
 }  // namespace
 
 Injector::Impl::Impl(World& world, const scenario::Scenario& scenario, RecordIndex& records,
@@ -103,8 +116,8 @@ void Injector::Impl::act(const scenario::Fault& edit) {
     if (asks_for_record(edit)) records_.begin();
     Armed& armed = arm(edit);
     const auto* at = std::get_if<scenario::AtInstant>(&edit.trigger);
-    if (at != nullptr && !at->drawn && (at->step || at->at <= world_.now()))
-        fire(armed, trace::no_event, nullptr);
+    if (at != nullptr && !at->drawn && at->at <= world_.now())
+        fire_on_time({.fault = armed.number});
     else
         start_trigger(armed);
 }
@@ -115,8 +128,7 @@ void Injector::Impl::add_triggered(const scenario::Fault& fault, const trace::Ev
     Armed& armed = arm(fault);
     armed.matches = on.nth.matches.front() - 1;
     start_trigger(armed);
-    if (!is_judged_by_network(on) && counts(armed, event))
-        plan(world_.now() + on.by, {.fault = armed.number, .cause = event.id});
+    if (!is_judged_by_network(on) && counts(armed, event)) plan_after(armed, event);
 }
 
 bool Injector::Impl::matches(const scenario::EventMatch& match, const trace::Event& event) {
@@ -209,8 +221,7 @@ void Injector::Impl::note_change(const trace::Event& event) {
     if (std::holds_alternative<trace::NodeStarted>(event.payload))
         last_starts_[event.node] = event.id;
     // The shutdown that a restart was waiting for will never end. The crash has an end of its own.
-    if (std::holds_alternative<trace::NodeCrashed>(event.payload) && !restarting_.empty() &&
-        scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2))
+    if (std::holds_alternative<trace::NodeCrashed>(event.payload) && !restarting_.empty())
         restarting_.erase(node_id(event.node).value);
     if (const auto* failed = std::get_if<trace::LogDirFailed>(&event.payload))
         if (!failed->halts) offline_.insert(node_id(event.node).value);
@@ -229,7 +240,7 @@ void Injector::Impl::note_change(const trace::Event& event) {
     }
     if (!story_) return;
     note_lost_offsets(event);
-    if (scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2)) note_removed_members(event);
+    note_removed_members(event);
     note_silence(event);
     note_start(event);
     note_death(event);
@@ -248,9 +259,19 @@ void Injector::Impl::match_triggers(const trace::Event& event) {
         Armed& armed = armed_[index];
         const auto& on = std::get<scenario::OnEvent>(armed.fault.trigger);
         if (is_judged_by_network(on) || !counts(armed, event)) continue;
-        plan(world_.now() + on.by, {.fault = armed.number, .cause = event.id});
+        plan_after(armed, event);
     }
     judge_ends(event);
+}
+
+void Injector::Impl::plan_after(const Armed& armed, const trace::Event& event) {
+    Work work{.fault = armed.number, .cause = event.id};
+    if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload);
+        sent != nullptr && takes_message_of_trigger(armed.fault.action)) {
+        work.message = sent->message;
+        ++awaited_messages_;
+    }
+    plan(world_.now() + std::get<scenario::OnEvent>(armed.fault.trigger).by, std::move(work));
 }
 
 /// Is `event` one of the matches at which the fault acts?
@@ -316,16 +337,12 @@ void Injector::Impl::run_due() {
             continue;
         }
         Armed& armed = armed_[static_cast<std::size_t>(work.fault)];
-        const auto* at = std::get_if<scenario::AtInstant>(&armed.fault.trigger);
-        if (at != nullptr && at->step && *at->step > static_cast<std::int64_t>(world_.inputs())) {
-            waiting_for_step_.push_back(armed.number);
-            continue;
-        }
         if (const auto* again = std::get_if<scenario::Repeatedly>(&armed.fault.trigger)) {
             const core::Instant next = world_.now() + draw(again->every, armed.random);
             if (next < again->to) plan(next, {.fault = armed.number});
         }
-        fire(armed, work.cause, nullptr);
+        if (work.message) --awaited_messages_;
+        fire_on_time(work);
     }
     forget_ended();
 }
@@ -334,22 +351,12 @@ void Injector::Impl::on_input_ended(NodeId node) {
     note_disk_errors();
     end_the_doomed(node);
     if (agenda_.is_due(world_.now())) run_due();
-    if (waiting_for_step_.empty()) return;
-    // A stamp (time, step): behind that input, before any other of its instant.
-    std::erase_if(waiting_for_step_, [&](std::int32_t number) {
-        const auto& at =
-            std::get<scenario::AtInstant>(armed_[static_cast<std::size_t>(number)].fault.trigger);
-        if (at.at < world_.now()) return true;  // gone by: it never fires, and shows as that
-        if (*at.step > static_cast<std::int64_t>(world_.inputs())) return false;
-        plan(world_.now(), {.fault = number});
-        return true;
-    });
 }
 
 bool Injector::Impl::watches_messages(trace::KindIndex kind) const {
     if (!story_) return false;
     if (!by_kind_[kind].empty()) return true;
-    return kind == sent_kind && !effects_.empty();
+    return kind == sent_kind ? !effects_.empty() : awaited_messages_ > 0;
 }
 
 bool Injector::Impl::is_watching() const {
@@ -385,7 +392,18 @@ Verdict Injector::Impl::on_delivered(const trace::Message& message, trace::Event
     if (!watches_messages(delivered_kind)) return {};
     const trace::Event seen{event, world_.now(), message.to, trace::no_event,
                             trace::MessageDelivered{message}};
-    return judge({message, event, bytes}, seen);
+    Hand hand{message, event, bytes};
+    Verdict verdict = judge(hand, seen);
+    if (awaited_messages_ == 0) return verdict;
+    // A message that is faster than its fault's `by` must not escape it.
+    for (const Work& work :
+         agenda_.take_if([&](const Work& one) { return one.message == message.message; })) {
+        --awaited_messages_;
+        hand.is_taken = verdict.kind != Verdict::Kind::pass;
+        Verdict own = fire(armed_[static_cast<std::size_t>(work.fault)], work.cause, &hand);
+        if (!hand.is_taken) verdict = std::move(own);
+    }
+    return verdict;
 }
 
 /// Triggers on this very message, in file order; the first that does something to it decides.
@@ -397,8 +415,7 @@ Verdict Injector::Impl::judge(const Hand& hand, const trace::Event& event) {
             !counts(armed, event, &hand))
             continue;
         Hand offered = hand;
-        offered.is_taken = decided.kind != Verdict::Kind::pass &&
-                           scenario_.cluster.fixes.has(core::BehaviorLevel::release_0_2);
+        offered.is_taken = decided.kind != Verdict::Kind::pass;
         Verdict verdict = fire(armed, hand.event, &offered);
         if (decided.kind == Verdict::Kind::pass) decided = std::move(verdict);
     }

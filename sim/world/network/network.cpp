@@ -20,7 +20,6 @@ SimNetwork::SimNetwork(Kernel& kernel, EventStream& events, NetworkOptions optio
                        Paths::StreamMaker make_stream)
     : kernel_(kernel),
       events_(events),
-      resends_without_power_(options.resends_without_power),
       paths_(std::move(options), std::move(make_stream)),
       target_(kernel.add_target(*this)) {
     over_->broken = true;

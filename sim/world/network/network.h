@@ -232,7 +232,6 @@ private:
 
     Kernel& kernel_;
     EventStream& events_;
-    bool resends_without_power_;
     Paths paths_;
     TargetId target_;
     struct HostEntry {

@@ -225,7 +225,6 @@ void SimNetwork::reset_all(NodeId node, trace::EventId cause) { detach_all(node,
 void SimNetwork::silence_all(NodeId node) { detach_all(node, trace::no_event, false); }
 
 void SimNetwork::lose_blocked(NodeId node) {
-    if (resends_without_power_) return;
     for (const std::shared_ptr<Connection>& way : connections_)
         for (std::uint32_t from = 0; from < 2; ++from) {
             Flow& outbound = way->flows[other(from)];

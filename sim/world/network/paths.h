@@ -42,8 +42,6 @@ struct NetworkOptions {
     Latency latency;  ///< of direct links
     Bandwidth bandwidth = 1'000'000'000;
     std::vector<LinkOptions> links;
-    /// Release 0.1.0 delivered what a cut had blocked, even after its sender had lost power.
-    bool resends_without_power = false;
 };
 
 /// Names a change of the network until it is healed.

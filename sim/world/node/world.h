@@ -68,7 +68,7 @@ public:
     // --- Running.
     core::Instant now() const { return shared_.kernel.now(); }
     std::uint64_t seed() const { return shared_.seed; }
-    /// Inputs delivered so far: the `step` of edits.
+    /// Inputs delivered so far.
     std::uint64_t inputs() const { return shared_.inputs; }
     /// Runs until one more input was delivered; false: none was, up to and including `limit`.
     bool step(core::Instant limit = core::Instant::never());

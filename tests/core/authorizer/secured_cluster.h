@@ -24,11 +24,10 @@ public:
 
     /// Starts with one record in `topic`, and logged in as the super user.
     explicit SecuredCluster(const std::string& topic = "orders") {
-        world_.add_node(
-            {.name = "controller", .make = [](Env& env) {
-                 return std::make_unique<Controller>(
-                     env, ControllerOptions{.cluster_id = "acls", .advertises_outside_apis = true});
-             }});
+        world_.add_node({.name = "controller", .make = [](Env& env) {
+                             return std::make_unique<Controller>(
+                                 env, ControllerOptions{.cluster_id = "acls"});
+                         }});
         world_.add_node({.name = "broker", .make = [this](Env& env) { return make_broker(env); }});
         world_.add_node({.name = "peer",
                          .make = [this](Env& env) { return std::make_unique<Peer>(env, *this); }});

@@ -67,7 +67,7 @@ TEST_F(ConfigControlTest, changes_of_brokers_only_what_is_for_topics_and_for_all
     EXPECT_EQ(image.dynamic_config(BrokerId{1}).at("log.segment.bytes"), "9000");
     EXPECT_EQ(image.dynamic_config(BrokerId{2}).at("log.segment.bytes"), "1000");
     EXPECT_EQ(alter(broker, "9", {{"log.segment.bytes", 0, "9000"}}), ErrorCode::invalid_request);
-    EXPECT_EQ(alter(32, "billing", {}), ErrorCode::invalid_request);
+    EXPECT_EQ(alter(64, "billing", {}), ErrorCode::invalid_request);
     EXPECT_EQ(alter(broker, "", {{"min.insync.replicas", 1, {}}}), ErrorCode::invalid_config);
 }
 

@@ -227,15 +227,6 @@ TEST_F(ActingTest, a_consumer_that_the_scenario_does_not_know_can_be_added) {
     EXPECT_EQ(hash_when_replayed(), workspace.recording().hash());
 }
 
-TEST_F(ActingTest, an_earlier_script_still_compares_the_run_with_a_preset) {
-    lines({"open dup-lost-response", "seek 5ms", "menu node:shop setting:shop.acks=1",
-           "expect shop: acks=1"});
-    EXPECT_EQ(branches(), 1u);
-    ASSERT_TRUE(window.world().comparing());
-    lines({"menu node:broker-1 setting:brokers", "expect one more broker"});
-    EXPECT_NE(window.world().beside().list().find("node:broker-4"), nullptr);
-}
-
 TEST_F(ActingTest, a_saved_run_is_called_as_its_file) {
     const QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("my-crash.yaml"));

@@ -109,8 +109,8 @@ TEST_F(Documents, a_lesson_becomes_a_document_that_is_kept_without_a_file) {
     lines({"type example.org", "expect #at=", "expect &text=", "key Escape"});
     window.activateWindow();
     window.editing().setKeeps(true);
-    lines({"click button:continue", "key End", "seek 20s", "click button:send",
-           "open life-of-a-record"});
+    lines(
+        {"key Ctrl+Return", "key End", "seek 20s", "menu node:shop send", "open life-of-a-record"});
     const QString kept = workspace.settings().text(u"recent"_s).section(u'\n', 0, 0);
     line(u"open "_s + kept);
     EXPECT_EQ(workspace.recording().report().counts.sent, 6);
@@ -124,23 +124,8 @@ TEST_F(Documents, a_continued_sandbox_of_an_earlier_release_opens_at_the_next_st
     lines({"wait idle"});
     EXPECT_EQ(workspace.playback()->time().ns, 200'416'641);
     EXPECT_EQ(workspace.settings().text(u"sandbox/continued"_s), QString());
-    lines({"click button:close"});
+    lines({"click button:sandbox"});
     EXPECT_NE(window.sandbox(), nullptr);
-}
-
-TEST_F(Documents, scripts_still_click_the_settings_row_of_a_continued_sandbox) {
-    line(u"open "_s + gui::toQt(source_path("tests/compat/4fb680f/sandbox/continued.yaml")));
-    const auto has = [&](std::string_view text) {
-        return workspace.recording().save().contains(text);
-    };
-    lines({"click button:acks:1", "click button:acks:1"});
-    EXPECT_TRUE(has("acks: 1"));
-    lines({"click button:min-isr:+", "click button:partitions:+", "click button:partitions:-"});
-    EXPECT_TRUE(has("min.insync.replicas: 3"));
-    EXPECT_TRUE(has("add-partitions"));
-    lines({"click button:more", "choose shop: linger.ms=100"});
-    EXPECT_TRUE(has("linger.ms: 100") && has("acks: 1") && has("add-partitions"));
-    lines({"click button:explain", "expect Cause:"});
 }
 
 TEST_F(Documents, a_continued_run_is_saved_with_its_moment_and_its_layers) {

@@ -42,8 +42,8 @@ TEST_F(SandboxWindow, keys_alone_crash_a_broker_and_undo_it) {
 TEST_F(SandboxWindow, a_typed_key_is_in_the_saved_scenario) {
     const QTemporaryDir folder;
     const QString path = folder.filePath(QStringLiteral("mine.yaml"));
-    lines(
-        {"click button:key", "type bob", "key Return", "click button:send:producer-1", "wait 1s"});
+    lines({"click button:more", "click button:key", "type bob", "key Return",
+           "click button:send:producer-1", "wait 1s"});
     line(QStringLiteral("save ") + path);
     const auto saved = sim::scenario::load_file(gui::fromQt(path));
     ASSERT_TRUE(saved.has_value());
@@ -62,8 +62,8 @@ TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
 }
 
 TEST_F(SandboxWindow, a_typed_value_is_sent) {
-    lines({"click button:value", "type paid", "key Return", "click button:send:producer-1",
-           "wait 1s"});
+    lines({"click button:more", "click button:value", "type paid", "key Return",
+           "click button:send:producer-1", "wait 1s"});
     EXPECT_TRUE(model().scenario_text().contains("key: alice, value: paid"));
 }
 

@@ -55,7 +55,7 @@ TEST_F(StageSpace, more_branches_take_no_more_height_and_all_can_be_reached) {
 TEST_F(StageSpace, the_differences_take_only_the_height_of_their_rows) {
     lines({"key V", "key T"});  // a comparison has no tracks either
     const int alone = window.world().height();
-    lines({"seek 0ms", "click button:compare", "choose variant:idempotence", "wait idle"});
+    lines({"seek 0ms", "key Ctrl+D", "choose variant:idempotence", "wait idle"});
     EXPECT_GT(window.world().height(), alone - 85);
     lines({"key End", "wait idle"});
     const auto* table = window.findChild<QTableWidget*>(QStringLiteral("differences"));
@@ -75,7 +75,7 @@ TEST_F(StageSpace, the_timeline_of_a_challenge_omits_the_idle_end_until_the_curs
         return workspace.playback()->time() - core::Instant{};
     };
     EXPECT_LT(middle(), core::milliseconds(40)) << "the last order is sent at 40 ms";
-    lines({"click button:end"});
+    lines({"key End"});
     EXPECT_GT(middle(), core::milliseconds(200));
     lines({"seek 10ms"});
     EXPECT_LT(middle(), core::milliseconds(40));

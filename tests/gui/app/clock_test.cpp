@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 class Clock : public testing::Test, protected ScriptedWindow {
 protected:
-    Clock() { lines({"open dup-lost-response", "wait idle"}); }
+    Clock() { lines({"open dup-lost-response", "wait idle", "key Home"}); }
     /// What the clock over the timeline says.
     std::string clock() {
         const std::string now = sim::scene::clock_text(workspace.playback()->time());

@@ -25,7 +25,7 @@ QByteArray dumpOfCanvas(gui::Canvas& canvas) {
 
 TEST(Determinism, two_hundred_steps_on_and_back_end_where_they_began) {
     ScriptedWindow it;
-    it.lines({"open dup-lost-response", "wait idle", "step 5"});
+    it.lines({"open dup-lost-response", "wait idle", "key Home", "step 5"});
     const QByteArray stage = dumpOfCanvas(it.window.world().stage());
     it.lines({"step 100", "step -100"});
     EXPECT_EQ(dumpOfCanvas(it.window.world().stage()), stage);

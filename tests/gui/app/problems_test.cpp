@@ -157,7 +157,8 @@ TEST_F(ProblemsOnScreen, lifelines_can_be_told_apart_and_follow_the_zoom) {
         return std::ranges::count_if(window.world().stage().list().entities,
                                      [](const auto& one) { return one.id.starts_with("node:"); });
     };
-    lines({"seek 9.051s", "key V", "key S", "refuse brok…", "refuse disp…"});
+    lines(
+        {"click button:zoom-out", "seek 9.051s", "key V", "key S", "refuse brok…", "refuse disp…"});
     const auto all = lifelines();
     window.world().pressControl("button:zoom:trips/0");
     EXPECT_LT(lifelines(), all);

@@ -63,7 +63,7 @@ TEST(Serve, shows_a_program_as_an_actor_while_it_runs_and_lets_the_person_act) {
 class Serving : public testing::Test {
 protected:
     void SetUp() override {
-        it.lines({"open dup-lost-response", "wait idle", "click widget:serve"});
+        it.lines({"open dup-lost-response", "wait idle", "key Ctrl+K"});
         const auto* where = it.window.findChild<QLabel*>(QStringLiteral("serveWhere"));
         ASSERT_TRUE(soon([&] { return where->text().startsWith(QStringLiteral("bootstrap")); }));
         program.emplace(first_broker(where->text()));

@@ -279,7 +279,7 @@ TEST(Story, what_an_unclean_election_cut_off_is_named_and_its_life_tells_it) {
 
 TEST(Story, a_comparison_lists_exactly_the_records_whose_fate_differs) {
     ScriptedWindow it;
-    it.lines({"open loss-acks1-crash", "wait idle", "key End", "click button:compare",
+    it.lines({"open loss-acks1-crash", "wait idle", "key End", "key Ctrl+D",
               "choose variant:acks-all", "wait idle", "expect runs diverge at"});
     const auto* differences = it.window.findChild<QTableWidget*>(QStringLiteral("differences"));
     ASSERT_NE(differences, nullptr);
@@ -314,15 +314,15 @@ TEST(Story, a_brokers_disk_shows_what_a_power_loss_would_take) {
 
 TEST(Story, the_disk_of_a_second_run_is_read_as_soon_as_it_is_shown) {
     ScriptedWindow it;
-    it.lines({"open dup-lost-response", "wait idle", "click button:compare",
-              "choose variant:idempotence", "wait idle", "key End", "key V", "key D", "wait idle"});
+    it.lines({"open dup-lost-response", "wait idle", "key Ctrl+D", "choose variant:idempotence",
+              "wait idle", "key End", "key V", "key D", "wait idle"});
     EXPECT_EQ(gui::uiDump(it.window).count("\"mark:synced:orders/0@broker-1\""), 2);
 }
 
 TEST(Story, each_run_of_a_comparison_reaches_its_own_end) {
     ScriptedWindow it;
-    it.lines({"open repl-unclean-election", "wait idle", "click button:compare",
-              "choose variant:clean", "wait idle", "key End", "wait idle"});
+    it.lines({"open repl-unclean-election", "wait idle", "key Ctrl+D", "choose variant:clean",
+              "wait idle", "key End", "wait idle"});
     const sim::scene::Entity* score = it.window.world().beside().list().find("mark:score");
     ASSERT_NE(score, nullptr);
     EXPECT_TRUE(score->description.starts_with("acked 12, lost 0")) << score->description;
@@ -334,7 +334,7 @@ TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
         return it.window.world().beside().list().find(node)->description.contains("crashed at");
     };
     it.lines({"open group-rolling-restart", "wait idle", "seek 5s",
-              "menu node:billing-2 crash/for-2s", "wait idle", "click button:compare",
+              "menu node:billing-2 crash/for-2s", "wait idle", "key Ctrl+D",
               "choose variant:static", "wait idle", "seek 5.1s"});
     EXPECT_TRUE(is_down("node:billing-2"));
     it.lines({"menu node:billing-3 crash/for-2s", "wait idle", "seek 5.2s", "wait idle"});
@@ -379,8 +379,8 @@ TEST(Story, the_presenters_caption_is_at_least_32_pixels_high) {
 
 TEST(Story, two_runs_side_by_side_on_one_clock) {
     ScriptedWindow it;
-    it.lines({"open dup-lost-response", "wait idle", "click button:compare",
-              "choose variant:idempotence", "wait idle", "seek 15ms"});
+    it.lines({"open dup-lost-response", "wait idle", "key Ctrl+D", "choose variant:idempotence",
+              "wait idle", "seek 15ms"});
     const auto* table = it.window.findChild<QTableWidget*>(QStringLiteral("differences"));
     EXPECT_TRUE(table->findItems(QStringLiteral("shop/3"), Qt::MatchExactly).isEmpty());
     it.lines({"key End", "expect charged more than once, twice in the log", "expect charged once",

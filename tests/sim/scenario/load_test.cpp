@@ -251,7 +251,7 @@ TEST(Load, a_guarantee_is_short_for_its_checks) {
 
 TEST(Load, every_action_and_trigger_reads_back_as_written) {
     std::string text = with("    for: 2s\n", R"yaml(    for: ever
-  - {at: -1.5s, step: 12, do: {pause: [broker-1, clients]}, for: "uniform(1ms, 5ms)"}
+  - {at: -1.5s, do: {pause: [broker-1, clients]}, for: "uniform(1ms, 5ms)"}
   - {when: {message.delivered: {api: Produce, quiet: false}, nth: all}, do: {answer: NOT_ENOUGH_REPLICAS}}
   - {when: {message.sent: {}, nth: [2, 5]}, do: {lose: {notice: silence}}}
   - {when: {message.sent: {from: shop}}, do: hold, until: {isr.shrunk: {removed: broker-2}, nth: 2}}

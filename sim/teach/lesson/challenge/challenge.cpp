@@ -48,11 +48,9 @@ bool strikes_only(const Recording& recording, std::size_t fault,
 
 std::expected<scenario::Scenario, std::string> with_settings(const Lesson& lesson,
                                                              const Try& challenge,
-                                                             const std::vector<std::string>& sets,
-                                                             core::BehaviorLevel level) {
+                                                             const std::vector<std::string>& sets) {
     auto changed = scenario::load_file(
-        lesson.path,
-        {.variant = challenge.variant, .sets = sets_of(lesson, sets), .behavior_level = level});
+        lesson.path, {.variant = challenge.variant, .sets = sets_of(lesson, sets)});
     if (!changed) return std::unexpected(changed.error().lines().front());
     return std::move(*changed);
 }
@@ -168,7 +166,7 @@ std::optional<Chosen> base_of(const scenario::Scenario& saved, const Lesson& les
                               const Try& attempt, const std::vector<std::string>& sets = {},
                               std::size_t next = 0) {
     if (next == attempt.settings.size()) {
-        auto base = with_settings(lesson, attempt, sets, saved.cluster.fixes.behavior_level());
+        auto base = with_settings(lesson, attempt, sets);
         if (!base || !continues(saved, *base)) return std::nullopt;
         return Chosen{std::move(*base), sets.size()};
     }

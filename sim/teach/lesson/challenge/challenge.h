@@ -35,9 +35,9 @@ struct Judged {
 };
 
 /// The story of a challenge with other settings (`PATH=VALUE`). Errors: a line.
-std::expected<scenario::Scenario, std::string> with_settings(
-    const Lesson& lesson, const Try& challenge, const std::vector<std::string>& sets,
-    core::BehaviorLevel level = core::current_behavior_level);
+std::expected<scenario::Scenario, std::string> with_settings(const Lesson& lesson,
+                                                             const Try& challenge,
+                                                             const std::vector<std::string>& sets);
 /// Judges a run: its acts are its edits, or, in a file of a solution, the faults that it has beyond
 /// those of the challenge's own scenario; each changed setting is one more.
 Judged judge(const Try& challenge, const Recording& recording, std::size_t own_faults,

@@ -1,10 +1,12 @@
 #include "sim/teach/lesson/challenge/lab_attempt.h"
 
 #include "sim/experiment/fault_search/fault_search.h"
+#include "sim/run/builder.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/teach/actions/aim.h"
+#include "sim/teach/lesson/challenge/answer_actions.h"
 #include "sim/teach/lesson/model/contains.h"
 
 #include <fmt/format.h>
@@ -44,7 +46,15 @@ std::vector<ActChoice> offered_at(const Recording& run, core::Instant time) {
     return choices;
 }
 
-bool is_offered(const scenario::Fault& action, const Recording& run) {
+/// A student acts once, and never in the instant of an event.
+bool has_time_of_a_click(const scenario::Trigger& trigger) {
+    if (const auto* at = std::get_if<scenario::AtInstant>(&trigger))
+        return at->at >= core::Instant{0} && !at->drawn;
+    const auto* on = std::get_if<scenario::OnEvent>(&trigger);
+    return on != nullptr && on->by > core::Duration{} && on->nth.matches.size() == 1;
+}
+
+bool is_offered(const scenario::Fault& action, core::Instant time, const Recording& run) {
     const auto matches = [&](const ActChoice& choice) {
         scenario::Fault same = action;
         same.action = choice.action;
@@ -53,8 +63,20 @@ bool is_offered(const scenario::Fault& action, const Recording& run) {
     };
     // Between two events of one instant, the toolbar can offer what it does at the start.
     return is_on_one_message(action.action) || std::ranges::any_of(offered_at(run, {}), matches) ||
-           std::ranges::any_of(offered_at(run, std::get<scenario::AtInstant>(action.trigger).at),
-                               matches);
+           std::ranges::any_of(offered_at(run, time), matches);
+}
+
+/// Whether the screen offered each fault from number `first` on when it fired.
+bool were_offered(const Recording& run, std::size_t first) {
+    TraceReader reader(run.store());
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        const auto* fired = std::get_if<trace::FaultFired>(&event.payload);
+        if (fired != nullptr && std::cmp_greater_equal(fired->fault, first) &&
+            !is_offered(*run.scenario().fault(fired->fault), event.time, run))
+            return false;
+    }
+    return true;
 }
 
 bool are_offered(std::vector<std::string> sets, const Try& task) {
@@ -143,10 +165,7 @@ std::shared_ptr<const Recording> with_click(const Recording& run, const scenario
 
 Moves moves_in(const Recording& run, std::vector<std::string> settings) {
     std::ranges::sort(settings);
-    Moves moves{.settings = std::move(settings),
-                .behavior_level = core::number_of(run.scenario().cluster.fixes.behavior_level())};
-    for (const scenario::Fault& edit : run.edits()) moves.actions.push_back(to_yaml(edit));
-    return moves;
+    return {.actions = answer_actions(run), .settings = std::move(settings)};
 }
 
 std::expected<Attempt, std::string> replay(const Lesson& lab, const Moves& moves,
@@ -156,28 +175,23 @@ std::expected<Attempt, std::string> replay(const Lesson& lab, const Moves& moves
     if (!are_offered(moves.settings, task))
         return std::unexpected("the lab does not offer these settings");
     if (moves.actions.size() > actions_max) return std::unexpected("there are too many actions");
-    const auto level = core::behavior_level_from(moves.behavior_level);
-    if (!level)
-        return std::unexpected(fmt::format("behavior level {} needs a later release of Brokerscope",
-                                           moves.behavior_level));
-    const auto story = with_settings(lab, task, moves.settings, *level);
+    auto story = with_settings(lab, task, moves.settings);
     if (!story) return std::unexpected(story.error());
+    const std::size_t own_faults = story->faults.size();
     const auto not_offered = std::unexpected("the lab does not offer one of the actions");
-    std::vector<scenario::Fault> edits;
-    for (core::Instant last{0}; const std::string& text : moves.actions) {
+    for (const std::string& text : moves.actions) {
         const auto action = scenario::load_fault(text, *story);
-        const auto* at = action ? std::get_if<scenario::AtInstant>(&action->trigger) : nullptr;
-        if (at == nullptr || at->at < last || !contains(task.allowed, name_of(action->action)))
+        if (!action || !has_time_of_a_click(action->trigger) ||
+            !contains(task.allowed, name_of(action->action)))
             return not_offered;
-        last = at->at;
-        edits.push_back(*action);
+        add_growth(*story, action->action);
+        story->faults.push_back(*action);
     }
-    const auto run = Recording::make(*story, edits, [&] { return go_on(0); });
+    const auto run = Recording::make(*std::move(story), {}, [&] { return go_on(0); });
     if (run == nullptr || !run->complaint().empty())
         return std::unexpected(run == nullptr ? "" : run->complaint());
-    for (const scenario::Fault& edit : edits)
-        if (!is_offered(edit, *run)) return not_offered;
-    Attempt attempt{judge(task, *run, story->faults.size(), moves.settings.size()), run};
+    if (!were_offered(*run, own_faults)) return not_offered;
+    Attempt attempt{judge(task, *run, own_faults, moves.settings.size()), run};
     if (task.search && attempt.judged.goal_holds)
         return add_search(std::move(attempt), *task.search, go_on);
     return attempt;

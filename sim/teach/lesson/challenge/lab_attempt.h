@@ -7,10 +7,8 @@ namespace brokerscope::sim::lesson {
 
 /// What a student has done in a challenge.
 struct Moves {
-    std::vector<std::string> actions = {};   ///< each as an entry of `faults`
+    std::vector<std::string> actions = {};   ///< see answer_actions.h
     std::vector<std::string> settings = {};  ///< `PATH=VALUE`
-    /// A number, because an answer file of a later release keeps its level when it is saved again.
-    std::int64_t behavior_level = core::number_of(core::current_behavior_level);
     bool had_cases = true;  ///< false: release 0.3.0 gave every student the task as it is written
 
     bool empty() const { return actions.empty() && settings.empty(); }

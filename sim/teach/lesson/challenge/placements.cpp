@@ -150,7 +150,7 @@ private:
         for (const End& end : ends)
             for (const core::Instant moment : moments) {
                 Fault fault;
-                fault.trigger = scenario::AtInstant{moment, std::nullopt};
+                fault.trigger = scenario::AtInstant{moment};
                 fault.action = action;
                 fault.end = end;
                 faults_.push_back(std::move(fault));

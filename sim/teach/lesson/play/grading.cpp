@@ -1,6 +1,7 @@
 #include "sim/teach/lesson/play/grading.h"
 
 #include "sim/platform/crew.h"
+#include "sim/teach/lesson/challenge/answer_actions.h"
 #include "sim/teach/lesson/model/challenge_words.h"
 #include "sim/teach/lesson/model/lab.h"
 
@@ -14,8 +15,11 @@ namespace brokerscope::sim::lesson {
 namespace {
 
 /// Empty if the moves reach the goal.
-std::string why_missed(const Lesson& lab, const Moves& moves, std::string_view language) {
-    const auto attempt = replay(lab, moves, [](double) { return true; });
+std::string why_missed(const Lesson& lab, std::uint64_t variant, Moves moves,
+                       std::string_view language) {
+    if (!lab.is_own)
+        moves.actions = upgraded_actions(moves.actions, lab.id, without_case(lab, variant));
+    const auto attempt = replay(lab_variant(lab, variant), moves, [](double) { return true; });
     if (!attempt) return "it does not replay: " + attempt.error();
     if (attempt->judged.reached) return {};
     for (const Finding& finding : attempt->judged.goal)
@@ -149,7 +153,7 @@ bool grade_labs(std::vector<Mark>& marks, const std::vector<const Lesson*>& labs
         work.size(), workers_of_this_machine(),
         [&](std::uint64_t piece) {
             const auto& [lab, variant, moves] = work[piece].first;
-            return why_missed(lab_variant(*labs[lab], variant), moves, language);
+            return why_missed(*labs[lab], variant, moves, language);
         },
         [&](const PieceDone* done) {
             if (done != nullptr) {

@@ -34,7 +34,6 @@ Json write(const StepRecord& record) {
     if (record.revealed) json["revealed"] = true;
     if (!record.moves.actions.empty()) json["actions"] = record.moves.actions;
     if (!record.moves.settings.empty()) json["settings"] = record.moves.settings;
-    if (!record.moves.empty()) json["behavior_level"] = record.moves.behavior_level;
     if (!record.moves.empty() && record.moves.had_cases) json["cases"] = true;
     return json;
 }
@@ -70,18 +69,13 @@ StepRecord read(const Json& json) {
         for (const Json& one : json.value(key, Json::array()))
             if (one.is_string()) into->push_back(one.get<std::string>());
     record.moves.had_cases = record.moves.empty() || flag(json, "cases");
-    // Release 0.3.0, the first with labs, did not state its level.
-    if (const auto at = json.find("behavior_level"); at != json.end() && at->is_number_integer())
-        record.moves.behavior_level = at->get<std::int64_t>();
-    else if (!record.moves.empty())
-        record.moves.behavior_level = core::number_of(core::BehaviorLevel::release_0_3);
     return record;
 }
 
 /// All that `write` may say of a step.
-constexpr std::array<std::string_view, 14> step_keys{
-    "told",    "chosen",          "number",   "pointed", "right",    "hints",          "attempts",
-    "reached", "said_impossible", "revealed", "actions", "settings", "behavior_level", "cases"};
+constexpr std::array<std::string_view, 13> step_keys{
+    "told",    "chosen",          "number",   "pointed", "right",    "hints", "attempts",
+    "reached", "said_impossible", "revealed", "actions", "settings", "cases"};
 
 /// Adds what `from` holds under keys that `into` does not have.
 void keep_others(Json& into, const Json& from) {

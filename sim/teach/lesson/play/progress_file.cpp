@@ -121,7 +121,7 @@ std::expected<Progress, std::string> read_answers(std::string_view text) {
     if (version > progress_format_version)
         return std::unexpected(
             fmt::format("the answer file has format version {}, but this release reads only "
-                        "version {}. Grade it with a newer release of Brokerscope.",
+                        "up to version {}. Grade it with a newer release of Brokerscope.",
                         version, progress_format_version));
     if (const auto damage = find_damage(file))
         return std::unexpected(fmt::format("the answer file is damaged ({}). {}", *damage, remedy));

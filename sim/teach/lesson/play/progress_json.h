@@ -8,7 +8,8 @@
 
 namespace brokerscope::sim::lesson {
 
-inline constexpr std::size_t progress_format_version = 1;
+/// Version 1 has the actions of a lab by time and message number.
+inline constexpr std::size_t progress_format_version = 2;
 
 /// The result `is_discarded()` if `text` is not JSON, or is nested so deeply that copying it could
 /// overflow the stack.

@@ -79,7 +79,6 @@ std::string controller_name(int number) { return fmt::format("controller-{}", nu
 
 Deployment::Deployment(const Script& script, core::Instant until)
     : seed_(script.seed),
-      behavior_level_(script.behavior_level),
       brokers_(script.start.brokers),
       controllers_(script.start.controllers),
       broker_starts_(static_cast<std::size_t>(brokers_)),

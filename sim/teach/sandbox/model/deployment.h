@@ -130,7 +130,6 @@ private:
 
     core::Instant now_;
     std::uint64_t seed_;
-    core::BehaviorLevel behavior_level_;
     int brokers_;
     int controllers_;
     std::vector<core::Instant> broker_starts_;

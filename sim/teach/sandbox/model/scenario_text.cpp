@@ -135,8 +135,6 @@ std::string Deployment::scenario_text(core::Instant end) const {
     else if (!lasting_.empty())
         text +=
             fmt::format("  - {{at: {}, do: {{heal: all}}}}\n", time_text(end - core::seconds(1)));
-    if (behavior_level_ != core::current_behavior_level)
-        text += fmt::format("behavior.level: {}\n", core::number_of(behavior_level_));
     return text + "expect: {}\n";
 }
 

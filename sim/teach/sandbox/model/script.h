@@ -2,7 +2,6 @@
 // What a user has done in the sandbox: the cluster at the start, and commands at moments of virtual
 // time. A script determines the whole run.
 
-#include "core/base/behavior_level.h"
 #include "core/base/time.h"
 
 #include <array>
@@ -117,7 +116,6 @@ struct Script {
     /// Entries of a scenario's `faults` that the fault search has placed. They end by themselves.
     std::vector<std::string> found;
     std::vector<Step> steps;  ///< in order of time
-    core::BehaviorLevel behavior_level = core::current_behavior_level;
 };
 
 }  // namespace brokerscope::sim::sandbox

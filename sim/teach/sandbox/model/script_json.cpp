@@ -15,11 +15,12 @@ namespace {
 
 using Json = nlohmann::json;
 
-/// Version 3 has no behavior level, 2 also no share groups, and 1 also no reassignments and no
-/// sending by hand. Links of release 0.2.0 do not state it.
+/// Version 2 has no share groups, and 1 also no reassignments and no sending by hand. Links of
+/// release 0.2.0 do not state it.
 constexpr int script_version = 4;
-constexpr const char* level_key = "behavior_level";
-constexpr int level_max = core::number_of(core::current_behavior_level);
+/// Version 4 adds only this member. Release 0.4.0 needs it to open a sandbox, and nothing else
+/// does.
+constexpr std::pair<const char*, int> member_of_version_4{"behavior_level", 4};
 
 // In the order of the enumerators.
 constexpr std::array<std::string_view, 3> commit_words{"auto", "before", "after"};
@@ -60,12 +61,11 @@ Json json_of(const Step& step) {
 class ScriptReader {
 public:
     std::optional<Script> read(const Json& json) {
-        const int version = count(json.value("version", Json(1)), 1, script_version);
+        count(json.value("version", Json(1)), 1, script_version);
         Script script{.start = {.brokers = count(json.at("brokers"), 1, brokers_max), .topics = {}},
                       .seed = json.at("seed"),
                       .found = json.at("found"),
-                      .steps = {},
-                      .behavior_level = level(json, version)};
+                      .steps = {}};
         script.start.controllers = count(json.value("controllers", Json(1)), 1, controllers_max);
         check_list(json.at("topics"), topics_max);
         for (const Json& topic : json.at("topics"))
@@ -91,11 +91,6 @@ private:
     }
     int count(const Json& json, int least, int most) {
         return static_cast<int>(number(json, least, most));
-    }
-    core::BehaviorLevel level(const Json& json, int version) {
-        if (version == 1) return core::BehaviorLevel::release_0_2;
-        if (version < 4) return core::BehaviorLevel::release_0_3;
-        return static_cast<core::BehaviorLevel>(count(json.at(level_key), 1, level_max));
     }
     std::size_t index(const Json& json) {
         return static_cast<std::size_t>(count(json, 0, topics_max));
@@ -169,7 +164,7 @@ std::string script_text(const Script& script) {
     Json steps = Json::array();
     for (const Step& step : script.steps) steps.push_back(json_of(step));
     const Json all{
-        {"version", script_version},       {level_key, core::number_of(script.behavior_level)},
+        {"version", script_version},       {member_of_version_4.first, member_of_version_4.second},
         {"brokers", script.start.brokers}, {"controllers", script.start.controllers},
         {"topics", std::move(topics)},     {"seed", script.seed},
         {"found", script.found},           {"steps", std::move(steps)}};
@@ -178,11 +173,8 @@ std::string script_text(const Script& script) {
 
 bool is_later_script(std::string_view text) {
     const Json json = Json::parse(text, nullptr, false);
-    const auto exceeds = [&](const char* key, int most) {
-        const auto value = json.find(key);
-        return value != json.end() && value->is_number_integer() && *value > most;
-    };
-    return exceeds("version", script_version) || exceeds(level_key, level_max);
+    const auto version = json.find("version");
+    return version != json.end() && version->is_number_integer() && *version > script_version;
 }
 
 std::optional<Script> parse_script(std::string_view text) {

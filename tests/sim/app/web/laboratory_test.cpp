@@ -63,19 +63,16 @@ TEST_F(WebEngine, a_sandbox_link_opens_without_its_version_but_not_with_a_later_
     const Json place = open({{"sandbox", ""}});
     Json script = Json::parse(place["sandbox"].get<std::string>());
     EXPECT_EQ(script["version"], 4);
-    Json of_release_0_2 = script;
-    of_release_0_2["behavior_level"] = 2;
     script.erase("behavior_level");
     script["version"] = 2;
     script["topics"][0][0].erase(7);  // version 2 has no share groups
     const Json reopened =
         Json::parse(open({{"sandbox", script.dump()}})["sandbox"].get<std::string>());
-    Json saved = Json::parse(place["sandbox"].get<std::string>());
-    saved["behavior_level"] = 3;  // that of the release whose links state none
+    const Json saved = Json::parse(place["sandbox"].get<std::string>());
     EXPECT_EQ(reopened, saved);
     script.erase("version");
     script["topics"][0][0].erase(6);  // version 1 cannot send by hand
-    EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], of_release_0_2.dump());
+    EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], saved.dump());
     script["version"] = 5;
     EXPECT_THAT(open({{"sandbox", script.dump()}}).value("error", ""), HasSubstr("newer"));
 }

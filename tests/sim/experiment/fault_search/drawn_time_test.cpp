@@ -54,8 +54,6 @@ TEST(DrawnTime, mistakes_are_rejected) {
     using testing::HasSubstr;
     EXPECT_THAT(error_with(R"y(faults=[{at: "uniform(2s, 1s)", do: {crash: shop}}])y"),
                 HasSubstr("uniform(1s, 5s)"));
-    EXPECT_THAT(error_with(R"y(faults=[{at: "uniform(1s, 2s)", step: 3, do: {crash: shop}}])y"),
-                HasSubstr("needs a fixed time"));
     EXPECT_THAT(error_with("faults=[{at: 1s, from: 2s, do: {crash: shop}}]"),
                 HasSubstr("requires"));
     EXPECT_THAT(error_with(R"("fault.models"=[one-borker])"), HasSubstr("one-broker"));

@@ -2,8 +2,8 @@
 // A synthetic run, recorded, with all its events at hand: what the tests of traces begin with.
 
 #include "core/trace/event_sink.h"
-#include "tests/support/synthetic_run.h"
 #include "sim/judge/trace/recorder.h"
+#include "tests/support/synthetic_run.h"
 
 #include <vector>
 

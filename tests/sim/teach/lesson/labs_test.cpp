@@ -1,11 +1,14 @@
+#include "sim/judge/trace/trace_difference.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/teach/actions/aim.h"
+#include "sim/teach/lesson/challenge/answer_actions.h"
 #include "sim/teach/lesson/model/lab.h"
 #include "sim/teach/lesson/play/grading.h"
 #include "sim/teach/lesson/play/merged_answers.h"
 #include "sim/teach/lesson/play/progress_file.h"
 #include "sim/teach/playback/playhead.h"
 #include "tests/sim/teach/lesson/lessons.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -73,20 +76,59 @@ TEST(SavedAnswers, add_to_those_of_the_device_and_replace_none) {
                 HasSubstr("yours is e1"));
 }
 
-TEST(Labs, an_answer_is_replayed_at_its_own_behavior_level) {
-    const Lesson& lab = *built_in_course().find("lab-keep-every-order");
-    StepRecord record = solved_by(lab, "ada");
-    record.moves.behavior_level = 2;
-    const Mark mark = handed_in(lab.id, "ada", record);
-    const Moves& moves = mark.answers.lessons.at(lab_key(lab.id, "ada")).steps.back().moves;
-    const Attempt attempt = replay(for_student(lab, "ada"), moves, always).value();
-    EXPECT_EQ(attempt.run->scenario().cluster.fixes.behavior_level(),
-              core::BehaviorLevel::release_0_2);
+/// The lab as later releases might run it: a little earlier, later, faster or slower.
+std::vector<Lesson> with_other_timings(const Lesson& lab) {
+    std::vector<Lesson> all;
+    for (const char* change :
+         {"clients.shop.start=1ms", "cluster.network.latency=450us",
+          "cluster.network.latency=700us", R"(cluster.config."replica.fetch.wait.max.ms"=499)",
+          R"(cluster.config."broker.heartbeat.interval.ms"=700)"}) {
+        all.push_back(lab);
+        all.back().lab.value().sets.emplace_back(change);
+    }
+    return all;
+}
 
-    record.moves.behavior_level = 99;
-    const LabMark later = graded(lab.id, record);
-    EXPECT_FALSE(later.has_passed);
-    EXPECT_THAT(later.why, HasSubstr("needs a later release"));
+TEST(Labs, an_answer_keeps_its_mark_when_the_timing_changes) {
+    for (const char* id : {"lab-charge-twice", "lab-lose-two", "lab-no-quorum", "lab-reorder"})
+        for (const char* student : {"ada", "bob", "cy"}) {
+            const Lesson own = for_student(*built_in_course().find(id), student);
+            const Moves moves = solution_moves(own).value();
+            for (const Lesson& later : with_other_timings(own))
+                EXPECT_TRUE(replay(later, moves, always).value().judged.reached)
+                    << id << " " << moves.actions.front() << " " << sets_of(later).back();
+        }
+}
+
+TEST(Labs, so_does_an_answer_of_release_0_3_0_or_0_4_0) {
+    std::size_t count = 0;
+    for (const char* file : {"4fb680f/class/answers-with-labs.json", "4d70437/class/progress.json",
+                             "4d70437/class/answers-from-browser.json"}) {
+        const Progress answers =
+            read_answers(read_file(source_path("tests/compat/") + file)).value();
+        for (const Lesson& lab : built_in_course().labs) {
+            const auto done = answers.lessons.find(lab_key(lab.id, answers.student));
+            if (done == answers.lessons.end()) continue;
+            Moves moves = done->second.steps.back().moves;
+            if (moves.actions.empty()) continue;
+            const std::uint64_t number = variant_number(lab, answers.student);
+            moves.actions = upgraded_actions(moves.actions, lab.id, without_case(lab, number));
+            for (const Lesson& later : with_other_timings(
+                     lab_variant(lab, moves.had_cases ? number : without_case(lab, number))))
+                EXPECT_TRUE(replay(later, moves, always).value().judged.reached)
+                    << lab.id << " " << moves.actions.front() << " " << sets_of(later).back();
+            ++count;
+        }
+    }
+    EXPECT_EQ(count, 4U);
+}
+
+TEST(Labs, an_old_message_number_becomes_a_description) {
+    EXPECT_THAT(
+        upgraded_actions({"{at: 1.693201294s, step: 539, do: {lose: {message: 363}}}"},
+                         "lab-reorder", 3),
+        testing::ElementsAre("{after: {message.sent: {api: Produce, kind: request}, nth: 3, by: "
+                             "1ns}, do: {lose: {}}}"));
 }
 
 TEST(Labs, twenty_students_solve_each_and_fail_by_doing_nothing_or_stopping_all_traffic) {
@@ -124,9 +166,11 @@ TEST(Labs, an_id_selects_the_same_variant_however_it_is_typed_and_copied_actions
 }
 
 TEST(Labs, an_edited_file_gets_no_move_that_the_screen_lacks) {
-    for (const std::string action : {"{at: 1s, do: {crash: [controller-1, controller-2]}}",
-                                     "{when: {record.sent: {}}, do: {crash: broker-1}}",
-                                     "{at: 1s, do: {isolate: broker-1}}", "{{"})
+    for (const std::string action :
+         {"{at: 1s, do: {crash: [controller-1, controller-2]}}",
+          "{when: {record.sent: {}}, do: {crash: broker-1}}",
+          "{after: {record.sent: {}, nth: all, by: 1ms}, do: {crash: broker-1}}",
+          "{at: 1s, do: {isolate: broker-1}}", "{{"})
         EXPECT_THAT(graded("lab-no-quorum", {.moves = {{action}}}).why, HasSubstr("does not offer"))
             << action;
     EXPECT_THAT(
@@ -168,7 +212,11 @@ TEST(Labs, the_teacher_replays_the_very_run_of_any_action_on_the_stage) {
             const auto acted = Recording::act(*run, playhead.time(), choice.action, choice.end);
             const auto again = replay(own, moves_in(*acted, {}), always);
             ASSERT_TRUE(again) << lab.id << " " << act.id << ": " << again.error();
-            EXPECT_EQ(again->run->hash(), acted->hash());
+            // Not the hashes: a fault that follows a landmark has that event as its cause.
+            TraceReader clicked(acted->store());
+            TraceReader replayed(again->run->store());
+            EXPECT_FALSE(compare(clicked, own_schema(), replayed).difference) << act.id;
+            EXPECT_EQ(again->run->report().events, acted->report().events);
             ++count;
         }
     }

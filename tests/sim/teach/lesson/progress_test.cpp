@@ -23,9 +23,10 @@ using testing::Not;
 
 TEST(ProgressFile, of_the_first_version_comes_back_whole) {
     std::ifstream in(source_path("tests/compat/f6cb8ed/progress.json"));
-    const std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
+    std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
     const auto progress = Progress::from_json(text);
     ASSERT_TRUE(progress.has_value()) << progress.error();
+    text.at(text.find('1')) = '2';  // the version
     EXPECT_EQ(progress->to_json(), text);
     EXPECT_TRUE(progress->finished("crash-before-commit"));
     EXPECT_FALSE(progress->finished("from-outside"));
@@ -34,7 +35,7 @@ TEST(ProgressFile, of_the_first_version_comes_back_whole) {
     EXPECT_EQ(without_file.to_json(), text) << "everything in it is known";
 }
 
-constexpr std::string_view newer = R"({"version": 2, "name": "Ann", "lessons": {
+constexpr std::string_view newer = R"({"version": 3, "name": "Ann", "lessons": {
     "a": {"finished": true, "step": 0, "seconds": 90, "steps": [
         {"told": true, "chosen": [1], "right": true, "doubt": "some"},
         {"told": true, "number": 3, "right": false, "doubt": "much"}]},
@@ -47,7 +48,7 @@ TEST(ProgressFile, what_a_newer_product_noted_is_written_back) {
     progress->lessons["a"].steps[1].right = true;
     const std::string written = progress->to_json();
     for (const char* kept :
-         {R"("version": 2)", R"("name": "Ann")", R"("seconds": 90)", R"("some")"})
+         {R"("version": 3)", R"("name": "Ann")", R"("seconds": 90)", R"("some")"})
         EXPECT_THAT(written, HasSubstr(kept));
     EXPECT_THAT(written, Not(HasSubstr("much"))) << "it was said of another answer";
     EXPECT_EQ(Progress::from_json(written)->to_json(), written);
@@ -95,7 +96,7 @@ constexpr std::array damaged_files{
     R"({"version": 1, "lessons": {"a": {"steps": [{"right": "yes"}]}}})",
     R"({"version": 1, "lessons": {"a": {"steps": [{"hints": -1}]}}})",
     R"({"version": 1, "lessons": {"a": {"steps": [{"chosen": ["B"]}]}}})",
-    R"({"version": 2, "lessons": [{"id": "a"}]})"};
+    R"({"version": 3, "lessons": [{"id": "a"}]})"};
 
 TEST(Marks, are_not_computed_from_a_damaged_or_newer_file) {
     for (const char* text : damaged_files) EXPECT_FALSE(read_answers(text).has_value()) << text;

@@ -28,34 +28,16 @@ TEST_F(SandboxFile, reopens_at_its_cursor_with_its_reassignments_and_its_future)
     EXPECT_EQ(history_of(reopened.sandbox().run()), history_of(run()));
 }
 
-TEST_F(SandboxFile, reopens_at_the_behavior_level_that_it_was_saved_with) {
-    press({"button:crash", "node:broker-1"});
-    wait(20);
-    Script old = screen.sandbox().script();
-    old.behavior_level = core::BehaviorLevel::release_0_1;
-    Screen earlier;
-    earlier.open(old, screen.sandbox().now(), screen.sandbox().live());
-    const std::string file = saved_text(earlier.sandbox());
-    const SavedSandbox saved = parse_saved(file).value();
-    Screen reopened;
-    reopened.open(saved.script, saved.now, saved.live);
-    EXPECT_EQ(reopened.sandbox().run().scenario().cluster.fixes.behavior_level(),
-              old.behavior_level);
-    EXPECT_EQ(history_of(reopened.sandbox().run()), history_of(earlier.sandbox().run()));
-    EXPECT_EQ(sim::scenario::load(file, "saved.yaml")->cluster.fixes.behavior_level(),
-              old.behavior_level);
-}
-
-TEST(SandboxLink, without_a_behavior_level_has_that_of_its_release) {
+TEST(SandboxLink, of_every_version_has_the_same_commands) {
     const auto link = [](const std::string& head) {
         return "{" + head +
                R"("brokers":2,"found":[],"seed":1,"steps":[],)"
                R"("topics":[[[2,2,1,"1",false,"after"],1,[1]]]})";
     };
-    EXPECT_EQ(parse_script(link("")).value().behavior_level, core::BehaviorLevel::release_0_2);
-    EXPECT_EQ(parse_script(link(R"("version":3,)")).value().behavior_level,
-              core::BehaviorLevel::release_0_3);
-    const std::string later = link(R"("version":4,"behavior_level":99,)");
+    for (const char* head : {R"("version":3,)", R"("version":4,"behavior_level":2,)"})
+        EXPECT_EQ(script_text(parse_script(link(head)).value()),
+                  script_text(parse_script(link("")).value()));
+    const std::string later = link(R"("version":5,)");
     EXPECT_FALSE(parse_script(later));
     EXPECT_TRUE(is_later_script(later));
 }

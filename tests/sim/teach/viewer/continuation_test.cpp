@@ -73,25 +73,22 @@ TEST(Continued, a_finished_scenario_takes_new_records) {
     EXPECT_EQ(more->report().counts.acked, 6);
 }
 
-TEST(ContinuedFile, opens_at_its_moment_with_its_behavior_level) {
+TEST(ContinuedFile, opens_at_its_moment) {
     std::ostringstream file;
     file << std::ifstream(library_folder() + "/../tests/compat/4fb680f/sandbox/continued.yaml")
                 .rdbuf();
     const Continuation saved = parse_continuation(file.str()).value_or(Continuation{});
     Playhead playhead(run_of(saved.text));
     Viewer().resume(playhead, saved);
-    EXPECT_EQ(playhead.position(), (Position{trace::EventId{970}, core::Instant{200'416'641}}));
-    EXPECT_EQ(playhead.recording().scenario().cluster.fixes.behavior_level(),
-              core::BehaviorLevel::release_0_3);
+    EXPECT_EQ(playhead.time(), core::Instant{200'416'641});
     EXPECT_EQ(playhead.recording().report().counts.acked, 6);
 
     const std::string text = library_run("dup-lost-response")->save();
     const Continuation second =
         parse_continuation(text + "# sandbox-continues 2 1 5 0 +keys\n").value_or(Continuation{});
-    EXPECT_EQ(run_of(second.text)->scenario().cluster.fixes.behavior_level(),
-              core::behavior_level_from(1));
+    EXPECT_EQ(second.time, core::Instant{5});
     EXPECT_THAT(second.layers, testing::ElementsAre("+keys"));
-    EXPECT_FALSE(parse_continuation(text + "# sandbox-continues 2 99 200000000 0\n"));
+    EXPECT_FALSE(parse_continuation(text + "# sandbox-continues 3 4 200000000 0\n"));
 }
 
 }  // namespace
