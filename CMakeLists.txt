@@ -19,7 +19,8 @@ option(BROKERSCOPE_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OF
 option(BROKERSCOPE_GATHER "Compile several sources at once: far quicker from scratch, slower after an edit"
     ${within_another_project})
 option(BROKERSCOPE_PRECOMPILE "Precompile the headers that everybody reads: quicker from scratch" OFF)
-option(BROKERSCOPE_LAYERS "Gather across modules, and optimize fully only what is hot (.cmake/layers.cmake)" OFF)
+option(BROKERSCOPE_LAYERS "Gather across modules (.cmake/layers.cmake)" OFF)
+option(BROKERSCOPE_QUICK "With layers, optimize fully only what is hot: quicker to build, slower to run" OFF)
 option(BROKERSCOPE_FUZZ "libFuzzer programs (clang only)" OFF)
 set(BROKERSCOPE_PORTABLE "" CACHE PATH "The toolchain of a portable build; ./dev package --target sets it")
 

@@ -1,5 +1,5 @@
-# With BROKERSCOPE_LAYERS, the modules of the command are compiled as four layers, and only their hot sources
-# are fully optimized.
+# With BROKERSCOPE_LAYERS, the modules of the command are compiled as four layers. With BROKERSCOPE_QUICK, only
+# their hot sources are fully optimized.
 #
 # Most of the compiler's time goes into the standard library's templates, once for each object. So an object
 # holds the sources of several modules. And most of the code takes almost none of a run's time, so it gets
@@ -13,7 +13,7 @@ set(layer_headers product product sim sim)
 set(sources_per_object 45)  # a compiler then stays below 2.5 GiB
 
 set(cold_options "")
-if(BROKERSCOPE_LAYERS)
+if(BROKERSCOPE_LAYERS AND BROKERSCOPE_QUICK)
     set(cold_options -Og)
 endif()
 

@@ -1,5 +1,5 @@
 # A test runs for a moment and is compiled from scratch: full optimisation of its own code would cost
-# more than it gains. What it tests is compiled as it is shipped.
+# more than it gains.
 add_compile_options($<$<CONFIG:Release>:-Og>)
 
 precompile(tests LIBRARIES GTest::gtest GTest::gmock
