@@ -1,11 +1,13 @@
 // The style guide as a test: arrows, lengths, banned words, documented events.
 
 #include "core/trace/events.h"
+#include "tests/support/paths.h"
 #include "tests/tidy/source_tree.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <regex>
 #include <set>
@@ -35,7 +37,13 @@ Arrows read_arrows() {
     return arrows;
 }
 
-std::string room_of(const std::string& path) { return path.substr(0, path.rfind('/')); }
+/// The module of a file: the nearest folder with a CMakeLists.txt.
+std::string room_of(std::string path) {
+    do path.erase(path.rfind('/'));
+    while (path.contains('/') &&
+           !std::filesystem::exists(source_path() + "/" + path + "/CMakeLists.txt"));
+    return path;
+}
 
 const std::vector<SourceFile>& product() {
     static const std::vector<SourceFile> files = read_tree({"core", "sim", "gui"}, {".h", ".cpp"});
