@@ -6,7 +6,7 @@
 write_wheel() {
     local tools=$root/build/tools/packaging
     "$root/.ci/install" python "$root/.packaging/requirements.txt" "$tools"
-    cp -r "$root/sim/live/fixtures/python" "$work"
+    cp -r "$root/sim/serve/fixtures/python" "$work"
     cp -r "$1" "$work/python/brokerscope/native"
     cp "$root/LICENSE" "$work/python"
     echo "$version" >"$work/python/VERSION"
@@ -25,7 +25,7 @@ add_to_jar() {
 }
 
 write_jar() {
-    cp -r "$root/sim/live/fixtures/junit" "$work"
+    cp -r "$root/sim/serve/fixtures/junit" "$work"
     sed -i "s/0-SNAPSHOT/$version/" "$work/junit/pom.xml"
     mvn --quiet --batch-mode --file "$work/junit/pom.xml" package
     cp "$work/junit/target/brokerscope-junit-$version.jar" "$out"

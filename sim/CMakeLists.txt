@@ -1,20 +1,20 @@
 # Each module may depend only on those before it (docs/architecture.md).
 foreach(module
         platform language
-        scenario/input scenario/config_files scenario/units scenario
+        scenario/input scenario/config_files scenario
         events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
         judge/trace judge/view judge/check judge/guarantee judge/account judge/invariant
         judge/metrics judge/verdict
-        tell/report tell/scene tell/stage tell/export
+        tell/report picture/scene picture/stage picture/export
         run
         session session/inspect
-        experiment/rerun experiment/remedy experiment/explain experiment/generate experiment/sweep
-        experiment/fault_search experiment/audit
-        live/security live/data live/snapshot live/serve live/crash_test
-        teach/actions teach/playback teach/problems teach/document teach/viewer teach/search
-        teach/lesson/model teach/lesson/challenge teach/lesson/play
-        teach/lesson/publish teach/lesson/lint teach/sandbox/model teach/sandbox/screen
-        app/web app/bench app/cli)
+        explain/rerun explain/remedy explain search/generate search/sweep
+        search/fault_search audit/units audit
+        serve/security serve/data audit/snapshot serve crash_test
+        screen/actions screen/playback screen/problems screen/document screen/viewer screen/search
+        lessons/model lessons/challenge lessons/play
+        lessons/publish lessons/lint screen/sandbox/model screen/sandbox/screen
+        pages cli/bench cli)
     add_subdirectory(${module})
 endforeach()

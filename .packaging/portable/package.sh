@@ -16,7 +16,7 @@ source .packaging/portable/targets.sh
 write_npm_package() {
     local name=$1 target folder
     shift
-    cp -r sim/live/fixtures/node "$work"
+    cp -r sim/serve/fixtures/node "$work"
     cp LICENSE "$work/node"
     mkdir "$work/node/native"
     for target in "$@"; do

@@ -13,7 +13,7 @@
 // of member ids decides here. Racks do not count.
 
 #include "core/base/types.h"
-#include "core/protocol/consumer_protocol.h"
+#include "core/protocol/groups/consumer_protocol.h"
 
 #include <cstdint>
 #include <map>

@@ -6,7 +6,7 @@
 
 #include "core/config/broker_config.h"
 #include "core/metadata/metadata_image.h"
-#include "core/protocol/peer_identity.h"
+#include "core/protocol/security/peer_identity.h"
 
 #include <cstdint>
 #include <functional>

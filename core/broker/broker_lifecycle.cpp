@@ -4,8 +4,8 @@
 #include "core/base/hash.h"
 #include "core/broker/controller_channel.h"
 #include "core/metadata/identifiers.h"
-#include "core/protocol/broker_heartbeat.h"
-#include "core/protocol/broker_registration.h"
+#include "core/protocol/controller/broker_heartbeat.h"
+#include "core/protocol/controller/broker_registration.h"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #include "core/broker/request_gate.h"
 
 #include "core/authorizer/screening.h"
-#include "core/protocol/sasl_authenticate.h"
-#include "core/protocol/sasl_handshake.h"
+#include "core/protocol/security/sasl_authenticate.h"
+#include "core/protocol/security/sasl_handshake.h"
 
 #include <utility>
 

@@ -9,7 +9,7 @@
 #include "core/broker/quota_manager.h"
 #include "core/broker/request.h"
 #include "core/env/env.h"
-#include "core/protocol/peer_identity.h"
+#include "core/protocol/security/peer_identity.h"
 
 #include <deque>
 #include <functional>

@@ -1,7 +1,7 @@
 #include "core/client/cluster_metadata.h"
 
 #include "core/client/later.h"
-#include "core/protocol/metadata.h"
+#include "core/protocol/partitions/metadata.h"
 
 #include <algorithm>
 #include <ranges>

@@ -1,6 +1,6 @@
 #include "core/client/coordinator_client.h"
 
-#include "core/protocol/find_coordinator.h"
+#include "core/protocol/groups/find_coordinator.h"
 
 namespace brokerscope::core {
 

@@ -2,7 +2,7 @@
 // from the moment when the member is in a generation, whatever its application does.
 
 #include "core/consumer/classic_membership.h"
-#include "core/protocol/heartbeat.h"
+#include "core/protocol/groups/heartbeat.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "core/consumer/classic_membership.h"
 
-#include "core/protocol/consumer_protocol.h"
+#include "core/protocol/groups/consumer_protocol.h"
 
 #include <algorithm>
 

@@ -23,8 +23,8 @@
 #include "core/config/consumer_config.h"
 #include "core/consumer/membership.h"
 #include "core/consumer/rebalance_commit.h"
-#include "core/protocol/join_group.h"
-#include "core/protocol/sync_group.h"
+#include "core/protocol/groups/join_group.h"
+#include "core/protocol/groups/sync_group.h"
 
 #include <functional>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "core/base/mutant.h"
 #include "core/consumer/classic_membership.h"
-#include "core/protocol/leave_group.h"
+#include "core/protocol/groups/leave_group.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "core/base/mutant.h"
 #include "core/consumer/consumer.h"
 #include "core/consumer/group_client.h"
-#include "core/protocol/fetch.h"
+#include "core/protocol/partitions/fetch.h"
 
 #include <algorithm>
 #include <utility>

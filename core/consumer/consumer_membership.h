@@ -17,7 +17,7 @@
 #include "core/config/consumer_config.h"
 #include "core/consumer/membership.h"
 #include "core/consumer/rebalance_commit.h"
-#include "core/protocol/consumer_group_heartbeat.h"
+#include "core/protocol/groups/consumer_group_heartbeat.h"
 
 #include <functional>
 #include <map>

@@ -2,8 +2,8 @@
 // (OffsetFetcher.java, OffsetFetcherUtils.java, SubscriptionState.java of Kafka; KIP-320).
 
 #include "core/consumer/consumer.h"
-#include "core/protocol/list_offsets.h"
-#include "core/protocol/offset_for_leader_epoch.h"
+#include "core/protocol/partitions/list_offsets.h"
+#include "core/protocol/partitions/offset_for_leader_epoch.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "core/consumer/offset_commits.h"
 
 #include "core/base/mutant.h"
-#include "core/protocol/offset_commit.h"
-#include "core/protocol/offset_fetch.h"
+#include "core/protocol/groups/offset_commit.h"
+#include "core/protocol/groups/offset_fetch.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 // record, so it is lost with that session's connection.
 
 #include "core/consumer/share_membership.h"
-#include "core/protocol/share_fetch.h"
+#include "core/protocol/share/share_fetch.h"
 
 namespace brokerscope::core {
 

@@ -4,7 +4,7 @@
 
 #include "core/client/coordinator_client.h"
 #include "core/consumer/consumer.h"
-#include "core/protocol/share_group.h"
+#include "core/protocol/share/share_group.h"
 
 namespace brokerscope::core {
 

@@ -10,7 +10,7 @@
 #include "core/controller/broker_sessions.h"
 #include "core/controller/replication_control.h"
 #include "core/metadata/metadata_image.h"
-#include "core/protocol/broker_registration.h"
+#include "core/protocol/controller/broker_registration.h"
 
 #include <cstdint>
 #include <string>

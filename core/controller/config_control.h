@@ -9,8 +9,8 @@
 #include "core/config/topic_config.h"
 #include "core/controller/replication_control.h"
 #include "core/metadata/metadata_image.h"
-#include "core/protocol/alter_configs.h"
-#include "core/protocol/incremental_alter_configs.h"
+#include "core/protocol/admin/alter_configs.h"
+#include "core/protocol/admin/incremental_alter_configs.h"
 
 namespace brokerscope::core {
 

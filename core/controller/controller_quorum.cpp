@@ -1,7 +1,7 @@
 // The requests of the quorum, which every voter serves: elections, fetches and DescribeQuorum.
 
 #include "core/controller/controller_impl.h"
-#include "core/protocol/describe_quorum.h"
+#include "core/protocol/controller/describe_quorum.h"
 #include "core/raft/raft_wire.h"
 
 #include <concepts>

@@ -8,15 +8,15 @@
 #include "core/controller/topic_deletion.h"
 #include "core/metadata/acls.h"
 #include "core/metadata/scram_credentials.h"
-#include "core/protocol/allocate_producer_ids.h"
-#include "core/protocol/alter_partition.h"
+#include "core/protocol/admin/create_partitions.h"
+#include "core/protocol/admin/create_topics.h"
+#include "core/protocol/admin/elect_leaders.h"
 #include "core/protocol/api_versions.h"
-#include "core/protocol/broker_heartbeat.h"
-#include "core/protocol/broker_registration.h"
+#include "core/protocol/controller/alter_partition.h"
+#include "core/protocol/controller/broker_heartbeat.h"
+#include "core/protocol/controller/broker_registration.h"
 #include "core/protocol/controller_errors.h"
-#include "core/protocol/create_partitions.h"
-#include "core/protocol/create_topics.h"
-#include "core/protocol/elect_leaders.h"
+#include "core/protocol/transactions/allocate_producer_ids.h"
 
 #include <fmt/format.h>
 

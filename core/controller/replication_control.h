@@ -8,12 +8,12 @@
 #include "core/config/topic_config.h"
 #include "core/metadata/metadata_image.h"
 #include "core/metadata/partition_change.h"
-#include "core/protocol/alter_partition.h"
-#include "core/protocol/alter_partition_reassignments.h"
-#include "core/protocol/assign_replicas_to_dirs.h"
-#include "core/protocol/elect_leaders.h"
-#include "core/protocol/list_partition_reassignments.h"
-#include "core/protocol/metadata_records.h"
+#include "core/protocol/admin/alter_partition_reassignments.h"
+#include "core/protocol/admin/elect_leaders.h"
+#include "core/protocol/admin/list_partition_reassignments.h"
+#include "core/protocol/controller/alter_partition.h"
+#include "core/protocol/controller/assign_replicas_to_dirs.h"
+#include "core/protocol/controller/metadata_records.h"
 
 #include <cstdint>
 #include <expected>

@@ -10,8 +10,8 @@
 #include "core/controller/replication_control.h"
 #include "core/metadata/identifiers.h"
 #include "core/metadata/metadata_image.h"
-#include "core/protocol/create_partitions.h"
-#include "core/protocol/create_topics.h"
+#include "core/protocol/admin/create_partitions.h"
+#include "core/protocol/admin/create_topics.h"
 
 #include <cstdint>
 

@@ -7,7 +7,7 @@
 
 #include "core/controller/replication_control.h"
 #include "core/metadata/metadata_image.h"
-#include "core/protocol/delete_topics.h"
+#include "core/protocol/admin/delete_topics.h"
 
 #include <cstdint>
 

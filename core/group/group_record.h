@@ -1,7 +1,7 @@
 #pragma once
 // One record of `__consumer_offsets`, read or to be written.
 
-#include "core/protocol/group_records.h"
+#include "core/protocol/groups/group_records.h"
 
 #include <optional>
 

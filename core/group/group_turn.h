@@ -1,9 +1,9 @@
 #pragma once
 // One input of a group: when it came, and what the group leaves to be done.
 
-#include "core/group/classic_member.h"
-#include "core/protocol/group_records.h"
-#include "core/protocol/sync_group.h"
+#include "core/group/classic/classic_member.h"
+#include "core/protocol/groups/group_records.h"
+#include "core/protocol/groups/sync_group.h"
 
 #include <cstdint>
 #include <memory>

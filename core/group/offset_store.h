@@ -7,7 +7,7 @@
 // those that are on their way; a reader says which he wants.
 
 #include "core/base/types.h"
-#include "core/protocol/group_records.h"
+#include "core/protocol/groups/group_records.h"
 #include "core/trace/name.h"
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 #include "core/base/time.h"
 #include "core/group/group_record.h"
 #include "core/group/group_topics.h"
-#include "core/protocol/share_group.h"
+#include "core/protocol/share/share_group.h"
 
 #include <map>
 #include <set>

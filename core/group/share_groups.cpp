@@ -1,6 +1,6 @@
 #include "core/group/share_groups.h"
 
-#include "core/group/consumer_groups.h"
+#include "core/group/consumer/consumer_groups.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 // transaction can go, and so can a marker once its transaction has no batches left
 // (CleanedTransactionMetadata.java).
 
-#include "core/log/transaction_index.h"
+#include "core/log/indexes/transaction_index.h"
 #include "core/record/batch.h"
 
 #include <cstddef>

@@ -32,11 +32,11 @@
 #include "core/config/topic_config.h"
 #include "core/env/env.h"
 #include "core/log/append_validation.h"
+#include "core/log/indexes/transaction_index.h"
 #include "core/log/leader_epoch_cache.h"
 #include "core/log/log_error.h"
 #include "core/log/producer_state.h"
 #include "core/log/segment.h"
-#include "core/log/transaction_index.h"
 #include "core/record/record.h"
 
 #include <cstdint>

@@ -2,8 +2,8 @@
 // One segment of a log: a `.log` file of batches, its `.index` and its `.timeindex`. It knows
 // positions, offsets and times, nothing of leaders, producers or other segments.
 
-#include "core/log/offset_index.h"
-#include "core/log/time_index.h"
+#include "core/log/indexes/offset_index.h"
+#include "core/log/indexes/time_index.h"
 #include "core/record/batch.h"
 
 #include <array>

@@ -4,9 +4,9 @@
 
 #include "core/base/random.h"
 #include "core/metadata/metadata_image.h"
-#include "core/protocol/create_acls.h"
-#include "core/protocol/delete_acls.h"
-#include "core/protocol/describe_acls.h"
+#include "core/protocol/security/create_acls.h"
+#include "core/protocol/security/delete_acls.h"
+#include "core/protocol/security/describe_acls.h"
 
 #include <string_view>
 #include <vector>

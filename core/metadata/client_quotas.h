@@ -5,9 +5,9 @@
 // A quota is for an entity: a client id, a user, or one together with the other. What it says is
 // Kafka's keys and numbers; QuotaManager of core/broker holds clients to it.
 
-#include "core/protocol/alter_client_quotas.h"
-#include "core/protocol/describe_client_quotas.h"
-#include "core/protocol/metadata_records.h"
+#include "core/protocol/admin/alter_client_quotas.h"
+#include "core/protocol/admin/describe_client_quotas.h"
+#include "core/protocol/controller/metadata_records.h"
 
 #include <map>
 #include <optional>

@@ -9,7 +9,7 @@
 #include "core/config/config_table.h"
 #include "core/metadata/client_quotas.h"
 #include "core/metadata/registrations.h"
-#include "core/protocol/metadata_records.h"
+#include "core/protocol/controller/metadata_records.h"
 
 #include <cstdint>
 #include <map>

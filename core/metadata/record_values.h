@@ -3,7 +3,7 @@
 
 #include "core/metadata/partition_change.h"
 #include "core/metadata/registrations.h"
-#include "core/protocol/metadata_records.h"
+#include "core/protocol/controller/metadata_records.h"
 
 #include <cstdint>
 #include <vector>

@@ -2,8 +2,8 @@
 // How requests list and change SCRAM credentials (ScramImage.java, ScramControlManager.java).
 
 #include "core/metadata/metadata_image.h"
-#include "core/protocol/alter_user_scram_credentials.h"
-#include "core/protocol/describe_user_scram_credentials.h"
+#include "core/protocol/security/alter_user_scram_credentials.h"
+#include "core/protocol/security/describe_user_scram_credentials.h"
 
 #include <vector>
 

@@ -2,8 +2,8 @@
 
 #include "core/base/mutant.h"
 #include "core/producer/producer.h"
-#include "core/protocol/init_producer_id.h"
-#include "core/protocol/produce.h"
+#include "core/protocol/partitions/produce.h"
+#include "core/protocol/transactions/init_producer_id.h"
 
 #include "core/producer/outcome.h"
 #include "core/producer/transaction_manager.h"

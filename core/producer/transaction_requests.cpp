@@ -2,11 +2,11 @@
 
 #include "core/producer/transaction_errors.h"
 #include "core/producer/transaction_manager.h"
-#include "core/protocol/add_offsets_to_txn.h"
-#include "core/protocol/add_partitions_to_txn.h"
-#include "core/protocol/end_txn.h"
-#include "core/protocol/init_producer_id.h"
-#include "core/protocol/txn_offset_commit.h"
+#include "core/protocol/transactions/add_offsets_to_txn.h"
+#include "core/protocol/transactions/add_partitions_to_txn.h"
+#include "core/protocol/transactions/end_txn.h"
+#include "core/protocol/transactions/init_producer_id.h"
+#include "core/protocol/transactions/txn_offset_commit.h"
 
 #include <algorithm>
 #include <utility>

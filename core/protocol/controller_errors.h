@@ -2,15 +2,15 @@
 // Errors that concern a whole request to the controller. Some responses have a field for such an
 // error. The others repeat it for every topic, resource or entity of the request.
 
-#include "core/protocol/alter_client_quotas.h"
-#include "core/protocol/alter_configs.h"
-#include "core/protocol/alter_user_scram_credentials.h"
-#include "core/protocol/create_acls.h"
-#include "core/protocol/create_partitions.h"
-#include "core/protocol/create_topics.h"
-#include "core/protocol/delete_acls.h"
-#include "core/protocol/delete_topics.h"
-#include "core/protocol/incremental_alter_configs.h"
+#include "core/protocol/admin/alter_client_quotas.h"
+#include "core/protocol/admin/alter_configs.h"
+#include "core/protocol/admin/create_partitions.h"
+#include "core/protocol/admin/create_topics.h"
+#include "core/protocol/admin/delete_topics.h"
+#include "core/protocol/admin/incremental_alter_configs.h"
+#include "core/protocol/security/alter_user_scram_credentials.h"
+#include "core/protocol/security/create_acls.h"
+#include "core/protocol/security/delete_acls.h"
 
 #include <algorithm>
 #include <concepts>

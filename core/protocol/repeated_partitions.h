@@ -3,8 +3,8 @@
 // entry for a partition replaces earlier ones, and a topic without partitions disappears.
 
 #include "core/base/flat_map.h"
-#include "core/protocol/fetch.h"
-#include "core/protocol/produce.h"
+#include "core/protocol/partitions/fetch.h"
+#include "core/protocol/partitions/produce.h"
 
 #include <algorithm>
 #include <map>

@@ -2,8 +2,8 @@
 // Fetches of the metadata log: those that wait for new records.
 
 #include "core/env/network.h"
-#include "core/protocol/fetch.h"
 #include "core/protocol/message.h"
+#include "core/protocol/partitions/fetch.h"
 #include "core/raft/metadata_log.h"
 #include "core/raft/raft.h"
 

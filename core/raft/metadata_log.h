@@ -5,7 +5,7 @@
 
 #include "core/env/env.h"
 #include "core/log/log.h"
-#include "core/protocol/metadata_records.h"
+#include "core/protocol/controller/metadata_records.h"
 #include "core/raft/muted_env.h"
 #include "core/raft/raft_log.h"
 

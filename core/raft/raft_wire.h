@@ -1,11 +1,11 @@
 #pragma once
 // Translates between the values of raft_messages.h and Kafka's requests and responses.
 
-#include "core/protocol/begin_quorum_epoch.h"
-#include "core/protocol/end_quorum_epoch.h"
-#include "core/protocol/fetch.h"
-#include "core/protocol/fetch_snapshot.h"
-#include "core/protocol/vote.h"
+#include "core/protocol/controller/begin_quorum_epoch.h"
+#include "core/protocol/controller/end_quorum_epoch.h"
+#include "core/protocol/controller/fetch_snapshot.h"
+#include "core/protocol/controller/vote.h"
+#include "core/protocol/partitions/fetch.h"
 #include "core/raft/raft_messages.h"
 
 #include <optional>

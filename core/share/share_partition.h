@@ -9,7 +9,7 @@
 // Locks exist only here. A new leader knows how deliveries ended, but not those in progress.
 
 #include "core/config/share_config.h"
-#include "core/protocol/share_fetch.h"
+#include "core/protocol/share/share_fetch.h"
 #include "core/trace/tracer.h"
 
 #include <map>

@@ -5,8 +5,8 @@
 #include "core/config/share_config.h"
 #include "core/coordinator/coordinator_loader.h"
 #include "core/coordinator/coordinator_log.h"
-#include "core/protocol/share_state.h"
-#include "core/protocol/share_state_records.h"
+#include "core/protocol/share/share_state.h"
+#include "core/protocol/share/share_state_records.h"
 
 #include <map>
 

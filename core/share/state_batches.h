@@ -1,7 +1,7 @@
 #pragma once
 // Merges the stored states of offsets (PersisterStateBatchCombiner.java).
 
-#include "core/protocol/share_parts.h"
+#include "core/protocol/share/share_parts.h"
 
 namespace brokerscope::core {
 

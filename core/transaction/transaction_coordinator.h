@@ -3,7 +3,7 @@
 // that it leads.
 
 #include "core/coordinator/coordinator_shards.h"
-#include "core/protocol/list_transactions.h"
+#include "core/protocol/transactions/list_transactions.h"
 #include "core/transaction/transaction_shard.h"
 
 #include <cstdint>

@@ -10,7 +10,7 @@
 
 #include "core/base/error_code.h"
 #include "core/base/time.h"
-#include "core/protocol/transaction_records.h"
+#include "core/protocol/transactions/transaction_records.h"
 #include "core/trace/transaction_events.h"
 
 #include <cstdint>

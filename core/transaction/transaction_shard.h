@@ -8,7 +8,7 @@
 
 #include "core/coordinator/coordinator_loader.h"
 #include "core/coordinator/coordinator_log.h"
-#include "core/protocol/describe_transactions.h"
+#include "core/protocol/transactions/describe_transactions.h"
 #include "core/transaction/transaction_context.h"
 
 #include <functional>

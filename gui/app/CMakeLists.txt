@@ -18,9 +18,9 @@ brokerscope_library(gui/app QT
         window_lesson.cpp
         window_problems.cpp
         window_sandbox.cpp
-    DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/teach/lesson/model
-            sim/teach/lesson/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace
-            sim/scenario gui/editor gui/audit sim/teach/problems sim/teach/actions sim/tell/stage
+    DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/lessons/model
+            sim/lessons/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace
+            sim/scenario gui/editor gui/audit sim/screen/problems sim/screen/actions sim/picture/stage
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

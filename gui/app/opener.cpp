@@ -2,7 +2,7 @@
 
 #include "gui/engine/text.h"
 #include "gui/engine/truncated.h"
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "sim/session/library.h"
 #include "sim/session/stored_run.h"
 

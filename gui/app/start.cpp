@@ -8,7 +8,7 @@
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
 #include "gui/panels/dialogs.h"
-#include "gui/panels/problems_panel.h"
+#include "gui/panels/results/problems_panel.h"
 
 #include <QApplication>
 #include <QCursor>

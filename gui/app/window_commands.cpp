@@ -8,7 +8,7 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/dialogs.h"
 #include "gui/panels/events_panel.h"
-#include "gui/panels/promises_page.h"
+#include "gui/panels/results/promises_page.h"
 #include "gui/panels/serve_bar.h"
 #include "gui/sandbox/sandbox_page.h"
 

@@ -8,8 +8,8 @@
 #include "gui/engine/truncated.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/find_dialog.h"
-#include "gui/panels/problems_panel.h"
-#include "gui/panels/search_panel.h"
+#include "gui/panels/results/problems_panel.h"
+#include "gui/panels/results/search_panel.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "sim/scenario/load.h"
 

@@ -6,7 +6,7 @@
 #include "gui/engine/literal_text.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
-#include "gui/panels/problems_panel.h"
+#include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/style.h"

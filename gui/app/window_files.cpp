@@ -11,8 +11,8 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/widgets/style.h"
+#include "sim/lessons/model/find_stop.h"
 #include "sim/session/library.h"
-#include "sim/teach/lesson/model/find_stop.h"
 
 #include <QApplication>
 #include <QClipboard>

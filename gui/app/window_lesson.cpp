@@ -8,12 +8,12 @@
 #include "gui/lesson/teacher_window.h"
 #include "gui/panels/acting.h"
 #include "gui/panels/comparison.h"
-#include "gui/panels/problems_panel.h"
+#include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
+#include "sim/lessons/publish/html_page.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
-#include "sim/teach/lesson/publish/html_page.h"
 
 #include <QApplication>
 #include <QSplitter>

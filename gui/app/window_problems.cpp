@@ -5,10 +5,10 @@
 #include "gui/engine/truncated.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/comparison.h"
-#include "gui/panels/problems_panel.h"
+#include "gui/panels/results/problems_panel.h"
+#include "gui/panels/results/verdict_panel.h"
 #include "gui/panels/tracks_panel.h"
-#include "gui/panels/verdict_panel.h"
-#include "sim/teach/problems/problem_words.h"
+#include "sim/screen/problems/problem_words.h"
 
 #include <QTabWidget>
 #include <QVBoxLayout>

@@ -8,7 +8,7 @@
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
-#include "gui/panels/problems_panel.h"
+#include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/sandbox/share_dialog.h"

@@ -8,7 +8,7 @@
 #include "gui/widgets/style.h"
 #include "sim/platform/crew.h"
 #include "sim/scenario/config_files/document.h"
-#include "sim/scenario/encoding.h"
+#include "sim/scenario/yaml/encoding.h"
 
 #include <QBoxLayout>
 #include <QFileDialog>

@@ -2,7 +2,7 @@
 // The Audit page: configuration files in, the report of `brokerscope audit` out.
 
 #include "gui/engine/workspace.h"
-#include "sim/experiment/audit/on_screen.h"
+#include "sim/audit/on_screen.h"
 
 #include <QWidget>
 

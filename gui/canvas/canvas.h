@@ -6,7 +6,7 @@
 // to the nearest one in that direction (a ring shows where), Return presses, the menu key asks for
 // the menu: everything a mouse can do a keyboard can. Left and right alone are the player's.
 
-#include "sim/tell/scene/draw_list.h"
+#include "sim/picture/scene/drawing/draw_list.h"
 
 #include <QPointF>
 #include <QWidget>

@@ -1,7 +1,7 @@
 #include "gui/canvas/painter.h"
 
 #include "gui/engine/text.h"
-#include "sim/tell/scene/text_metrics.h"
+#include "sim/picture/scene/drawing/text_metrics.h"
 
 #include <QApplication>
 #include <QFont>

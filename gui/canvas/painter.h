@@ -2,7 +2,7 @@
 // Draw lists onto a QPainter: the one function behind screen and PNG, so that both show the same.
 // Two paints of one list give the same bits: bundled fonts, no time, no chance.
 
-#include "sim/tell/scene/draw_list.h"
+#include "sim/picture/scene/drawing/draw_list.h"
 
 #include <QColor>
 #include <QImage>

@@ -1,9 +1,9 @@
 #include "gui/editor/editing.h"
 
-#include "sim/scenario/document.h"
-#include "sim/scenario/encoding.h"
+#include "sim/scenario/yaml/document.h"
+#include "sim/scenario/yaml/encoding.h"
+#include "sim/screen/document/saved_moment.h"
 #include "sim/session/library.h"
-#include "sim/teach/document/saved_moment.h"
 
 #include <QCryptographicHash>
 #include <QFile>

@@ -2,7 +2,7 @@
 
 #include "gui/engine/literal_text.h"
 #include "gui/widgets/style.h"
-#include "sim/teach/document/completion.h"
+#include "sim/screen/document/completion.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

@@ -3,7 +3,7 @@
 // lines.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/document/run_document.h"
+#include "sim/screen/document/run_document.h"
 
 #include <QPlainTextEdit>
 

@@ -2,7 +2,7 @@
 // The open document's settings as a form. A change goes into its text, and reruns it.
 
 #include "gui/editor/editing.h"
-#include "sim/teach/document/settings_form.h"
+#include "sim/screen/document/settings_form.h"
 
 #include <QWidget>
 

@@ -1,8 +1,8 @@
 #include "gui/engine/engine.h"
 
-#include "sim/experiment/rerun/trial.h"
-#include "sim/judge/trace/trace_file.h"
-#include "sim/run/acts_from_outside.h"
+#include "sim/explain/rerun/trial.h"
+#include "sim/judge/trace/files/trace_file.h"
+#include "sim/run/guests/acts_from_outside.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 #include "sim/session/stored_run.h"

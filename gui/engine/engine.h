@@ -6,7 +6,7 @@
 // Long jobs that the user has not asked for have a second thread, so that they delay no others.
 
 #include "gui/engine/text.h"
-#include "sim/experiment/explain/explanation.h"
+#include "sim/explain/explanation.h"
 #include "sim/session/recording.h"
 
 #include <QObject>

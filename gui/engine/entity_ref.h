@@ -1,9 +1,9 @@
 #pragma once
-// What an entity's id says (the forms are those of sim/tell/scene/draw_list.h), in a trace's own
-// names, and whether an event concerns it.
+// What an entity's id says (the forms are those of sim/picture/scene/drawing/draw_list.h), in a
+// trace's own names, and whether an event concerns it.
 
 #include "core/trace/events.h"
-#include "sim/tell/scene/draw_list.h"
+#include "sim/picture/scene/drawing/draw_list.h"
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #include "gui/engine/live_run.h"
 
-#include "sim/run/guests.h"
+#include "sim/run/guests/guests.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,9 +1,9 @@
 #pragma once
-// The playhead of sim/teach/playback as a Qt object: a timer advances it 60 times a second while it
-// plays, and it reports its changes as signals.
+// The playhead of sim/screen/playback as a Qt object: a timer advances it 60 times a second while
+// it plays, and it reports its changes as signals.
 
 #include "gui/engine/engine.h"
-#include "sim/teach/playback/playhead.h"
+#include "sim/screen/playback/playhead.h"
 
 #include <QElapsedTimer>
 #include <QObject>

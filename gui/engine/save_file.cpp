@@ -1,10 +1,10 @@
 #include "gui/engine/save_file.h"
 
 #include "gui/engine/text.h"
-#include "sim/judge/trace/trace_file.h"
-#include "sim/judge/trace/whole_file.h"
-#include "sim/scenario/encoding.h"
+#include "sim/judge/trace/files/trace_file.h"
+#include "sim/judge/trace/files/whole_file.h"
 #include "sim/scenario/load.h"
+#include "sim/scenario/yaml/encoding.h"
 
 #include <QBuffer>
 #include <QFile>

@@ -1,7 +1,7 @@
 #include "gui/engine/served_world.h"
 
 #include "gui/engine/text.h"
-#include "sim/live/serve/server.h"
+#include "sim/serve/server.h"
 #include "sim/session/served_run.h"
 
 #include <utility>

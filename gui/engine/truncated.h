@@ -3,7 +3,7 @@
 // from it: no verdict, explanation, violation marks or metrics of the whole run.
 
 #include "gui/engine/workspace.h"
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 
 namespace brokerscope::gui {
 

@@ -2,9 +2,9 @@
 
 #include "gui/engine/entity_ref.h"
 #include "gui/engine/system_motion.h"
-#include "sim/judge/trace/carriers.h"
-#include "sim/judge/view/batch_records.h"
-#include "sim/judge/view/record_at.h"
+#include "sim/judge/trace/causes/carriers.h"
+#include "sim/judge/view/records/batch_records.h"
+#include "sim/judge/view/records/record_at.h"
 
 #include <QLocale>
 

@@ -5,10 +5,10 @@
 #include "gui/engine/engine.h"
 #include "gui/engine/playback.h"
 #include "gui/engine/settings.h"
-#include "sim/judge/trace/trace_index.h"
-#include "sim/teach/document/branches.h"
-#include "sim/teach/viewer/viewer.h"
-#include "sim/tell/scene/moment.h"
+#include "sim/judge/trace/causes/trace_index.h"
+#include "sim/picture/scene/moment.h"
+#include "sim/screen/document/branches.h"
+#include "sim/screen/viewer/viewer.h"
 
 #include <QObject>
 
@@ -86,7 +86,7 @@ public:
     void undo();
     void redo();
 
-    // Selection. Ids are those of sim/tell/scene/draw_list.h; empty: none.
+    // Selection. Ids are those of sim/picture/scene/drawing/draw_list.h; empty: none.
     const std::string& selected() const { return selected_; }
     void select(const std::string& entity);
     const std::string& hovered() const { return hovered_; }

@@ -7,7 +7,7 @@
 #include "gui/widgets/format.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/tell/export/svg.h"
+#include "sim/picture/export/svg.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -5,8 +5,8 @@
 #include "gui/widgets/file_row.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/scenario/forms.h"
-#include "sim/tell/scene/timeline.h"
+#include "sim/picture/scene/timeline/timeline.h"
+#include "sim/scenario/format/forms.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -2,11 +2,11 @@
 
 #include "gui/canvas/painter.h"
 #include "gui/widgets/style.h"
+#include "sim/picture/stage/headline.h"
+#include "sim/picture/stage/stage.h"
 #include "sim/scenario/load.h"
+#include "sim/screen/playback/marks.h"
 #include "sim/session/library.h"
-#include "sim/teach/playback/marks.h"
-#include "sim/tell/stage/headline.h"
-#include "sim/tell/stage/stage.h"
 
 #include <QPainter>
 

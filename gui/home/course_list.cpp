@@ -3,7 +3,7 @@
 #include "gui/home/lesson_row.h"
 #include "gui/home/start_page.h"
 #include "gui/widgets/style.h"
-#include "sim/teach/lesson/model/tracks.h"
+#include "sim/lessons/model/tracks.h"
 
 #include <fmt/format.h>
 #include <QGridLayout>

@@ -3,9 +3,9 @@
 // answer it. Enter opens the first.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/lesson/model/load.h"
-#include "sim/teach/lesson/play/progress.h"
-#include "sim/teach/lesson/play/search_index.h"
+#include "sim/lessons/model/load.h"
+#include "sim/lessons/play/progress.h"
+#include "sim/lessons/play/search_index.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 
 #include "gui/engine/text.h"
 #include "gui/widgets/style.h"
-#include "sim/teach/lesson/model/tracks.h"
+#include "sim/lessons/model/tracks.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -4,8 +4,8 @@
 
 #include "gui/engine/workspace.h"
 #include "gui/widgets/card_button.h"
-#include "sim/teach/lesson/model/load.h"
-#include "sim/teach/lesson/play/progress.h"
+#include "sim/lessons/model/load.h"
+#include "sim/lessons/play/progress.h"
 
 #include <vector>
 

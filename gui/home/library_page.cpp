@@ -5,10 +5,10 @@
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
+#include "sim/picture/scene/library_groups.h"
 #include "sim/scenario/load.h"
 #include "sim/session/confirmed.h"
 #include "sim/session/library.h"
-#include "sim/tell/scene/library_groups.h"
 
 #include <QCheckBox>
 #include <QComboBox>

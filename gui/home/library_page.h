@@ -3,7 +3,7 @@
 // stand on the card; nothing else of a scenario's inside is told.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/lesson/model/glossary.h"
+#include "sim/lessons/model/glossary.h"
 
 #include <QWidget>
 

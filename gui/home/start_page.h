@@ -7,8 +7,8 @@
 
 #include "gui/engine/workspace.h"
 #include "gui/home/library_page.h"
-#include "sim/teach/lesson/model/load.h"
-#include "sim/teach/lesson/play/progress.h"
+#include "sim/lessons/model/load.h"
+#include "sim/lessons/play/progress.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 // One answer of a question: its number (the key that chooses it), its words, and, once the outcome
 // is told, a sign of whether it was chosen and whether it is right.
 
-#include "sim/tell/scene/theme.h"
+#include "sim/picture/scene/drawing/theme.h"
 
 #include <QAbstractButton>
 

@@ -2,7 +2,7 @@
 // The words of the product on one page, with a field to find one; it can stay open beside a lesson.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/lesson/model/glossary.h"
+#include "sim/lessons/model/glossary.h"
 
 #include <QDialog>
 

@@ -2,11 +2,11 @@
 
 #include "gui/engine/save_file.h"
 #include "gui/lesson/glossary_page.h"
+#include "sim/lessons/play/merged_answers.h"
+#include "sim/lessons/play/practice.h"
+#include "sim/lessons/play/progress_file.h"
+#include "sim/lessons/play/steering.h"
 #include "sim/session/library.h"
-#include "sim/teach/lesson/play/merged_answers.h"
-#include "sim/teach/lesson/play/practice.h"
-#include "sim/teach/lesson/play/progress_file.h"
-#include "sim/teach/lesson/play/steering.h"
 
 #include <QDir>
 #include <QEvent>

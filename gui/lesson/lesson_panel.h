@@ -8,10 +8,10 @@
 #include "gui/engine/workspace.h"
 #include "gui/lesson/lesson_keys.h"
 #include "gui/lesson/lesson_view.h"
-#include "sim/teach/lesson/model/load.h"
-#include "sim/teach/lesson/play/controller.h"
-#include "sim/teach/lesson/play/player.h"
-#include "sim/teach/lesson/play/progress.h"
+#include "sim/lessons/model/load.h"
+#include "sim/lessons/play/controller.h"
+#include "sim/lessons/play/player.h"
+#include "sim/lessons/play/progress.h"
 
 #include <QWidget>
 

@@ -3,8 +3,8 @@
 // buttons that go on. It shows a `Screen` and says what was pressed; it decides nothing.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/lesson/model/glossary.h"
-#include "sim/teach/lesson/play/outcome.h"
+#include "sim/lessons/model/glossary.h"
+#include "sim/lessons/play/outcome.h"
 
 #include <QWidget>
 

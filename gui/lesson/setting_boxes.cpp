@@ -4,7 +4,7 @@
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/teach/lesson/play/setting_names.h"
+#include "sim/lessons/play/setting_names.h"
 
 #include <QGridLayout>
 #include <QLabel>

@@ -2,7 +2,7 @@
 // Settings that a challenge lets a person change: a box each, with the values on offer.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/lesson/model/lesson.h"
+#include "sim/lessons/model/lesson.h"
 
 #include <QWidget>
 

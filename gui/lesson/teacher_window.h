@@ -4,7 +4,7 @@
 // first step on, and stands on another screen than the class's where there is one.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/lesson/publish/page.h"
+#include "sim/lessons/publish/page.h"
 
 #include <QWidget>
 

@@ -1,9 +1,9 @@
 #include "gui/models/cluster_facts.h"
 
 #include "gui/engine/entity_ref.h"
-#include "sim/tell/scene/disk_signs.h"
-#include "sim/tell/scene/membership.h"
-#include "sim/tell/scene/timeline.h"
+#include "sim/picture/scene/disk/disk_signs.h"
+#include "sim/picture/scene/membership.h"
+#include "sim/picture/scene/timeline/timeline.h"
 
 #include <fmt/format.h>
 

@@ -9,8 +9,8 @@
 //   other words      a part of the row's text
 
 #include "gui/engine/entity_ref.h"
+#include "sim/picture/scene/sentences/event_sentence.h"
 #include "sim/session/recording.h"
-#include "sim/tell/scene/event_sentence.h"
 
 #include <QString>
 

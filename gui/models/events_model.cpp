@@ -2,8 +2,8 @@
 
 #include "gui/engine/literal_text.h"
 #include "sim/judge/trace/event_text.h"
-#include "sim/tell/scene/timeline.h"
-#include "sim/tell/scene/visible.h"
+#include "sim/picture/scene/timeline/timeline.h"
+#include "sim/picture/scene/visible.h"
 
 #include <algorithm>
 #include <utility>

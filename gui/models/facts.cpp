@@ -5,9 +5,9 @@
 #include "sim/judge/trace/batch_identity.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/packed_event.h"
-#include "sim/tell/scene/event_sentence.h"
-#include "sim/tell/scene/timeline.h"
-#include "sim/tell/scene/visible.h"
+#include "sim/picture/scene/sentences/event_sentence.h"
+#include "sim/picture/scene/timeline/timeline.h"
+#include "sim/picture/scene/visible.h"
 
 #include <fmt/format.h>
 

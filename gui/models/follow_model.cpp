@@ -1,8 +1,8 @@
 #include "gui/models/follow_model.h"
 
 #include "gui/engine/literal_text.h"
-#include "sim/tell/scene/event_sentence.h"
-#include "sim/tell/scene/timeline.h"
+#include "sim/picture/scene/sentences/event_sentence.h"
+#include "sim/picture/scene/timeline/timeline.h"
 
 #include <algorithm>
 

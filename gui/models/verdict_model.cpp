@@ -1,9 +1,9 @@
 #include "gui/models/verdict_model.h"
 
 #include "gui/engine/truncated.h"
+#include "sim/picture/scene/timeline/timeline.h"
 #include "sim/tell/report/account_text.h"
 #include "sim/tell/report/report_text.h"
-#include "sim/tell/scene/timeline.h"
 
 #include <QColor>
 

@@ -1,6 +1,6 @@
 #pragma once
 // A person acts on the world: menus of things, keys on the selection, messages dragged away. All of
-// it is made of acts_on (sim/teach/actions/acts.h); what is done becomes a branch, and nothing is
+// it is made of acts_on (sim/screen/actions/acts.h); what is done becomes a branch, and nothing is
 // lost.
 //
 //   right click, menu key     the acts on a thing; what cannot be done says why
@@ -13,8 +13,8 @@
 #include "gui/engine/save_file.h"
 #include "gui/engine/workspace.h"
 #include "gui/panels/commands.h"
-#include "sim/teach/actions/acts.h"
-#include "sim/teach/actions/aim.h"
+#include "sim/screen/actions/acts.h"
+#include "sim/screen/actions/aim.h"
 
 #include <QObject>
 

@@ -1,8 +1,8 @@
 #include "gui/panels/comparison.h"
 
 #include "gui/engine/text.h"
-#include "sim/teach/actions/other_variant.h"
-#include "sim/tell/scene/parting.h"
+#include "sim/picture/scene/parting.h"
+#include "sim/screen/actions/other_variant.h"
 
 #include <algorithm>
 #include <utility>

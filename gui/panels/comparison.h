@@ -4,8 +4,8 @@
 // Both are read only up to the cursor, so that a comparison tells nothing that is still to come.
 
 #include "gui/engine/workspace.h"
+#include "sim/picture/scene/camera.h"
 #include "sim/tell/report/record_list_text.h"
-#include "sim/tell/scene/camera.h"
 
 #include <QObject>
 

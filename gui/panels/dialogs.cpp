@@ -3,7 +3,7 @@
 #include "gui/engine/text.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/tell/scene/logs.h"
+#include "sim/picture/scene/logs/logs.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

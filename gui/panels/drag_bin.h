@@ -2,7 +2,7 @@
 // What appears over a canvas while a message is dragged: the bin in which it is lost, the message
 // at the pointer, and in words what letting go would do.
 
-#include "sim/tell/scene/theme.h"
+#include "sim/picture/scene/drawing/theme.h"
 
 #include <QWidget>
 

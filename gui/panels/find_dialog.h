@@ -2,7 +2,7 @@
 // Finds a record of the open run by its key, its value or its name, as the user types.
 
 #include "gui/engine/workspace.h"
-#include "sim/teach/viewer/record_finder.h"
+#include "sim/screen/viewer/record_finder.h"
 
 #include <QDialog>
 

@@ -4,7 +4,7 @@
 #include "gui/engine/truncated.h"
 #include "gui/panels/commands.h"
 #include "gui/widgets/style.h"
-#include "sim/tell/scene/cards.h"
+#include "sim/picture/scene/cards.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -3,7 +3,7 @@
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
-#include "sim/teach/playback/marks.h"
+#include "sim/screen/playback/marks.h"
 
 #include <QWidget>
 

@@ -3,7 +3,7 @@
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
-#include "sim/teach/playback/tracks_view.h"
+#include "sim/screen/playback/tracks_view.h"
 
 namespace brokerscope::gui {
 

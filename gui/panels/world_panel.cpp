@@ -3,8 +3,8 @@
 #include "gui/engine/text.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/tell/scene/side_by_side.h"
-#include "sim/tell/scene/timeline.h"
+#include "sim/picture/scene/side_by_side.h"
+#include "sim/picture/scene/timeline/timeline.h"
 
 #include <QGridLayout>
 #include <QInputDialog>

@@ -1,10 +1,10 @@
 #pragma once
-// The viewer's picture of the open run (sim/teach/viewer), and that of a second run next to it.
+// The viewer's picture of the open run (sim/screen/viewer), and that of a second run next to it.
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/disk_watch.h"
 #include "gui/engine/workspace.h"
-#include "sim/tell/scene/figure_chart.h"
+#include "sim/picture/scene/charts/figure_chart.h"
 
 #include <QWidget>
 

@@ -2,8 +2,8 @@
 #include "gui/engine/save_file.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/sandbox/share_dialog.h"
-#include "sim/scenario/document.h"
-#include "sim/teach/sandbox/model/script_json.h"
+#include "sim/scenario/yaml/document.h"
+#include "sim/screen/sandbox/model/script_json.h"
 
 #include <QFile>
 #include <QFileDialog>

@@ -2,7 +2,7 @@
 
 #include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
-#include "sim/teach/sandbox/screen/controls.h"
+#include "sim/screen/sandbox/screen/controls.h"
 
 #include <QInputDialog>
 #include <QKeyEvent>

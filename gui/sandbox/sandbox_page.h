@@ -1,11 +1,11 @@
 #pragma once
-// The sandbox in the window. Its screen (sim/teach/sandbox/screen) decides everything; this page
+// The sandbox in the window. Its screen (sim/screen/sandbox/screen) decides everything; this page
 // paints it, passes on clicks, keys and time, and runs dialogs and the search.
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
-#include "sim/teach/sandbox/model/saved_sandbox.h"
-#include "sim/teach/sandbox/screen/screen.h"
+#include "sim/screen/sandbox/model/saved_sandbox.h"
+#include "sim/screen/sandbox/screen/screen.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

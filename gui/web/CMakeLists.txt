@@ -1,6 +1,6 @@
 # The engine as WebAssembly. .packaging/web/assemble.sh adds the page to it.
 add_executable(engine engine.cpp)
-target_link_libraries(engine PRIVATE sim_app_web brokerscope_flags)
+target_link_libraries(engine PRIVATE sim_pages brokerscope_flags)
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
 # -O1 here skips Binaryen, whose version from conda-forge is too old for this Emscripten.
 # The linker then has to drop the padding of each call's target and each address itself.
@@ -10,12 +10,12 @@ target_link_options(engine PRIVATE -O1 -g0 -sASSERTIONS=0 -Wl,--compress-relocat
     -sEXPORTED_RUNTIME_METHODS=FS,stringToNewUTF8,UTF8ToString --no-entry)
 
 # Little time is spent in these, so they are made as small as possible.
-foreach(library sim_app_web sim_experiment_audit sim_experiment_explain sim_experiment_fault_search
-        sim_experiment_generate sim_experiment_remedy sim_experiment_rerun sim_experiment_sweep
-        sim_session sim_session_inspect sim_teach_actions sim_teach_lesson_challenge
-        sim_teach_lesson_model sim_teach_lesson_play sim_teach_playback sim_teach_problems
-        sim_teach_document sim_teach_search sim_teach_viewer sim_scenario_config_files sim_scenario_units
-        sim_teach_sandbox_model sim_teach_sandbox_screen sim_tell_export sim_tell_report sim_tell_scene)
+foreach(library sim_pages sim_audit sim_explain sim_search_fault_search
+        sim_search_generate sim_explain_remedy sim_explain_rerun sim_search_sweep
+        sim_session sim_session_inspect sim_screen_actions sim_lessons_challenge
+        sim_lessons_model sim_lessons_play sim_screen_playback sim_screen_problems
+        sim_screen_document sim_screen_search sim_screen_viewer sim_scenario_config_files sim_audit_units
+        sim_screen_sandbox_model sim_screen_sandbox_screen sim_picture_export sim_tell_report sim_picture_scene)
     target_compile_options(${library} PRIVATE -Oz)
 endforeach()
 # These touch every byte of every record. At -Os, a vector of bytes is filled one byte at a time.

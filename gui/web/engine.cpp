@@ -1,6 +1,6 @@
 // The WebAssembly module's only entry point. gui/web/worker.ts calls it.
 
-#include "sim/app/web/laboratory.h"
+#include "sim/pages/laboratory.h"
 
 #include <cstdio>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-// The JSON that the engine (sim/app/web) takes and returns, and the messages to and from its worker.
+// The JSON that the engine (sim/pages) takes and returns, and the messages to and from its worker.
 
 /** What a link holds. Times are nanoseconds of virtual time. */
 export interface Place {

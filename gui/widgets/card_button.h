@@ -2,7 +2,7 @@
 // A button with labels inside: a door, a lesson of the course, a card of the library. As wide as it
 // may be, as high as its words need; whoever cannot see it hears all its words.
 
-#include "sim/tell/scene/theme.h"
+#include "sim/picture/scene/drawing/theme.h"
 
 #include <QPushButton>
 #include <QWidget>

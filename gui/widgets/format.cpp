@@ -1,7 +1,7 @@
 #include "gui/widgets/format.h"
 
 #include "gui/engine/text.h"
-#include "sim/tell/scene/timeline.h"
+#include "sim/picture/scene/timeline/timeline.h"
 
 #include <cmath>
 

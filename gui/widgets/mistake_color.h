@@ -1,7 +1,7 @@
 #pragma once
 // The color of a wrong answer or an error message. Vermilion is reserved for harm to records.
 
-#include "sim/tell/scene/theme.h"
+#include "sim/picture/scene/drawing/theme.h"
 
 #include <QColor>
 

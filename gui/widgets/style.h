@@ -3,7 +3,7 @@
 // what is painted in it are of one piece. Every kind of control that we use is named here; none is
 // left half in the looks of the desktop.
 
-#include "sim/tell/scene/theme.h"
+#include "sim/picture/scene/drawing/theme.h"
 
 #include <QColor>
 #include <QPalette>

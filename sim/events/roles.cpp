@@ -1,7 +1,7 @@
 #include "sim/events/roles.h"
 
 #include "core/base/assert.h"
-#include "sim/scenario/forms.h"
+#include "sim/scenario/format/forms.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -2,7 +2,7 @@
 // From a resolved scenario to a world with its nodes: controllers, brokers, clients, the admin.
 // Nothing is started yet.
 
-#include "core/protocol/alter_client_quotas.h"
+#include "core/protocol/admin/alter_client_quotas.h"
 #include "sim/judge/invariant/invariants.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/record_directory.h"

@@ -4,7 +4,7 @@
 
 #include "sim/judge/account/record_list.h"
 #include "sim/run/builder.h"
-#include "sim/world/app/record_maker.h"
+#include "sim/world/app/producers/record_maker.h"
 
 namespace brokerscope::sim {
 

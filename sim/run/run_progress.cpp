@@ -1,6 +1,6 @@
 #include "sim/run/run_progress.h"
 
-#include "sim/scenario/limits.h"
+#include "sim/scenario/read/limits.h"
 
 #include <algorithm>
 #include <variant>

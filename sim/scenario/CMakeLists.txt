@@ -1,18 +1,19 @@
 brokerscope_library(sim/scenario
-    SOURCES bootstrap.cpp client_config.cpp client_shapes.cpp clock_forward.cpp diagnostics.cpp
-            differences.cpp disk_spec.cpp document.cpp document_walk.cpp encoding.cpp
-            event_fields.cpp expression.cpp fault_models.cpp fault_shapes.cpp fault_spec.cpp
-            form_check.cpp forms.cpp includes.cpp key_hash.cpp lesson_shapes.cpp
-            librdkafka_settings.cpp limits.cpp load.cpp mend.cpp metric_names.cpp names.cpp
-            pasted_settings.cpp pipelines.cpp port_settings.cpp profiles.cpp read_clients.cpp read_cluster.cpp
-            read_consumers.cpp read_cluster_changes.cpp
-            read_controllers.cpp read_events.cpp read_expect.cpp read_faults.cpp
-            read_share_groups.cpp read_transactions.cpp
-            respelling.cpp scalar_source.cpp scenario.cpp schema.cpp secrets.cpp set_path.cpp
-            setting_catalog.cpp setting_hints.cpp settings.cpp shaped_value.cpp shapes.cpp
-            stored_text.cpp transactions.cpp typing.cpp utf8.cpp validate.cpp variant_title.cpp
-            write_clients.cpp write_faults.cpp writer.cpp yaml_mistake.cpp yaml_text.cpp
-            role_settings.cpp upgrade.cpp
-            tool_output.cpp setting_effects.cpp
+    SOURCES clock_forward.cpp diagnostics.cpp disk_spec.cpp event_fields.cpp expression.cpp fault_models.cpp
+            fault_spec.cpp key_hash.cpp load.cpp metric_names.cpp scenario.cpp transactions.cpp
+            variant_title.cpp format/client_shapes.cpp format/fault_shapes.cpp format/form_check.cpp
+            format/forms.cpp format/lesson_shapes.cpp format/schema.cpp format/shaped_value.cpp
+            format/shapes.cpp format/validate.cpp read/bootstrap.cpp read/includes.cpp read/limits.cpp
+            read/names.cpp read/pipelines.cpp read/read_clients.cpp read/read_cluster.cpp
+            read/read_cluster_changes.cpp read/read_consumers.cpp read/read_controllers.cpp
+            read/read_events.cpp read/read_expect.cpp read/read_faults.cpp read/read_share_groups.cpp
+            read/read_transactions.cpp read/upgrade.cpp settings/client_config.cpp
+            settings/librdkafka_settings.cpp settings/pasted_settings.cpp settings/port_settings.cpp
+            settings/profiles.cpp settings/role_settings.cpp settings/secrets.cpp settings/setting_catalog.cpp
+            settings/setting_effects.cpp settings/setting_hints.cpp settings/settings.cpp
+            settings/tool_output.cpp write/differences.cpp write/stored_text.cpp write/write_clients.cpp
+            write/write_faults.cpp write/writer.cpp yaml/document.cpp yaml/document_walk.cpp yaml/encoding.cpp
+            yaml/mend.cpp yaml/respelling.cpp yaml/scalar_source.cpp yaml/set_path.cpp yaml/typing.cpp
+            yaml/utf8.cpp yaml/yaml_mistake.cpp yaml/yaml_text.cpp
     DEPENDS sim/scenario/config_files core/trace core/config core/base
     LIBRARIES yaml-cpp fmt::fmt)

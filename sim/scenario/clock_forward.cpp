@@ -1,7 +1,7 @@
 #include "sim/scenario/clock_forward.h"
 
-#include "sim/scenario/forms.h"
-#include "sim/scenario/settings.h"
+#include "sim/scenario/format/forms.h"
+#include "sim/scenario/settings/settings.h"
 
 #include <fmt/format.h>
 

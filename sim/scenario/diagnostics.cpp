@@ -1,7 +1,7 @@
 #include "sim/scenario/diagnostics.h"
 
 #include "core/base/printable.h"
-#include "sim/scenario/secrets.h"
+#include "sim/scenario/settings/secrets.h"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #include "sim/scenario/disk_spec.h"
 
-#include "sim/scenario/readers.h"
-#include "sim/scenario/writer_parts.h"
-#include "sim/scenario/yaml_text.h"
+#include "sim/scenario/read/readers.h"
+#include "sim/scenario/write/writer_parts.h"
+#include "sim/scenario/yaml/yaml_text.h"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "sim/scenario/expression.h"
 
-#include "sim/scenario/utf8.h"
+#include "sim/scenario/yaml/utf8.h"
 
 #include <array>
 #include <charconv>

@@ -3,8 +3,8 @@
 // resolves every variant to check it. A caller that needs several variants pays for both once here.
 
 #include "sim/scenario/diagnostics.h"
-#include "sim/scenario/document.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/yaml/document.h"
 
 #include <expected>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "core/base/assert.h"
 #include "sim/scenario/diagnostics.h"
-#include "sim/scenario/forms.h"
+#include "sim/scenario/format/forms.h"
 
 #include <fmt/format.h>
 

@@ -21,7 +21,7 @@
 #include <vector>
 
 namespace brokerscope::sim {
-struct Outside;  // sim/run/guests.h
+struct Outside;  // sim/run/guests/guests.h
 }
 
 namespace brokerscope::sim::scenario {

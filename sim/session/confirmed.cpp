@@ -4,7 +4,7 @@
 #include "core/base/printable.h"
 #include "sim/language/speech.h"
 #include "sim/scenario/input/input_file.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "sim/session/library.h"
 
 #include <fmt/format.h>

@@ -1,9 +1,9 @@
 #include "sim/session/journal.h"
 
-#include "sim/judge/trace/whole_file.h"
+#include "sim/judge/trace/files/whole_file.h"
 #include "sim/platform/files.h"
-#include "sim/run/acts_from_outside.h"
-#include "sim/run/guest_recording.h"
+#include "sim/run/guests/acts_from_outside.h"
+#include "sim/run/guests/guest_recording.h"
 #include "sim/run/run.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/session/replay.h"

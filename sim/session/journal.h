@@ -5,8 +5,8 @@
 // events as they happen. Up to release 0.4.0 it had only the inputs.
 
 #include "core/trace/event_sink.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "sim/judge/trace/idle_folder.h"
-#include "sim/judge/trace/trace_file.h"
 
 #include <cstddef>
 #include <cstdio>

@@ -1,7 +1,7 @@
 #include "sim/session/portable_actions.h"
 
 #include "sim/scenario/load.h"
-#include "sim/scenario/yaml_text.h"
+#include "sim/scenario/yaml/yaml_text.h"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #include "sim/session/recording.h"
 
-#include "sim/judge/view/program_account.h"
+#include "sim/judge/view/records/program_account.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "sim/session/action_time.h"
 #include "sim/session/journal.h"
 #include "sim/session/portable_actions.h"

@@ -7,9 +7,9 @@
 // one.
 
 #include "sim/judge/account/record_list.h"
-#include "sim/judge/trace/causal_graph.h"
-#include "sim/judge/trace/trace_file.h"
-#include "sim/judge/trace/trace_index.h"
+#include "sim/judge/trace/causes/causal_graph.h"
+#include "sim/judge/trace/causes/trace_index.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "sim/judge/view/flights.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/report/report_text.h"

@@ -1,7 +1,7 @@
 #include "sim/session/replay.h"
 
 #include "sim/judge/trace/event_text.h"
-#include "sim/judge/trace/trace_difference.h"
+#include "sim/judge/trace/files/trace_difference.h"
 #include "sim/run/run.h"
 #include "sim/session/journal.h"
 

@@ -3,7 +3,7 @@
 //
 // An equal trace hash means an equal run, whichever version recorded it. If the hash of another
 // version differs, the runs are compared by what both versions report
-// (sim/judge/trace/trace_difference.h).
+// (sim/judge/trace/files/trace_difference.h).
 
 #include "sim/session/stored_run.h"
 

@@ -1,8 +1,8 @@
 #include "sim/session/served_run.h"
 
-#include "sim/run/guest_recording.h"
+#include "sim/run/guests/guest_recording.h"
 #include "sim/run/run.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "sim/session/stored_run.h"
 
 #include <memory>

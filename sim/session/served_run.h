@@ -1,7 +1,7 @@
 #pragma once
 // A run that real programs take part in, for who watches and steers it while it goes on.
 
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "sim/scenario/scenario.h"
 
 #include <expected>

@@ -1,6 +1,6 @@
 #include "sim/session/session.h"
 
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "sim/session/portable_actions.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 // The facts about the end of a run that its verdict needs and no event reports. They are stored in
 // the trace's header.
 
-#include "sim/judge/trace/trace_file.h"
-#include "sim/run/disk_audit.h"
+#include "sim/judge/trace/files/trace_file.h"
+#include "sim/run/ending/disk_audit.h"
 #include "sim/run/run.h"
 
 #include <optional>

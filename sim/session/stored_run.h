@@ -6,7 +6,7 @@
 // on the disks after the end. `add_findings` puts it into the header of a new trace. An older file
 // has none of it: its faults are judged by their events, its disks not at all.
 
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "sim/scenario/load.h"
 #include "sim/tell/report/report_text.h"
 

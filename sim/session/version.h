@@ -1,7 +1,7 @@
 #pragma once
 // Which product this is, for the headers of traces: a trace hash is promised for equal lines here.
 
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 
 #include <cstdint>
 #include <string_view>

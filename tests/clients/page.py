@@ -59,7 +59,7 @@ def main(brokerscope: str, page: str) -> int:
     os.symlink("/usr/bin/python3", "python3")
     environment = {**os.environ, "PATH": f"{folder}:{os.environ['PATH']}"}
     # As if the wheel were installed.
-    environment["PYTHONPATH"] = str(Path(page).parents[2] / "sim/live/fixtures/python")
+    environment["PYTHONPATH"] = str(Path(page).parents[2] / "sim/serve/fixtures/python")
     environment["PYTEST_PLUGINS"] = "brokerscope.pytest_plugin"
     environment["PYTHONDONTWRITEBYTECODE"] = "1"
     environment["BROKERSCOPE_EXECUTABLE"] = brokerscope

@@ -1,7 +1,7 @@
 // What scenario files could say they still can: `schema.json` of each earlier product (without its
 // help, patterns and bounds) against today's.
 
-#include "sim/scenario/schema.h"
+#include "sim/scenario/format/schema.h"
 #include "tests/support/paths.h"
 
 #include <gmock/gmock.h>

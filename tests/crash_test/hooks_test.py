@@ -68,7 +68,7 @@ def test_flags_win_over_a_test_file_whose_paths_start_from_its_folder(command):
 
 
 def test_pytest_runs_a_test_file_and_its_failure_repeats_anywhere(project, monkeypatch):
-    monkeypatch.setattr(sys, "path", [str(project.root / "sim/live/fixtures/python"), *sys.path])
+    monkeypatch.setattr(sys, "path", [str(project.root / "sim/serve/fixtures/python"), *sys.path])
     for name in ("PATH", "TMPDIR"):
         monkeypatch.setenv(name, project.environment[name])
     monkeypatch.chdir(project.folder)

@@ -1,9 +1,9 @@
 // What `explain` finds in sample scenarios, as data (cases.txt) and as whole outputs (expected/).
 // BROKERSCOPE_REWRITE=1 rewrites both. Read the difference before you commit it.
 
-#include "sim/experiment/explain/mechanisms.h"
-#include "sim/experiment/remedy/remedies.h"
-#include "sim/scenario/setting_catalog.h"
+#include "sim/explain/mechanisms.h"
+#include "sim/explain/remedy/remedies.h"
+#include "sim/scenario/settings/setting_catalog.h"
 #include "tests/explanations/explain_command.h"
 
 #include <cstdlib>

@@ -1,9 +1,9 @@
 // What must hold for every explanation. The figures are taken from `run`, not from the code under
 // test.
 
-#include "sim/experiment/generate/ordinary_scenario.h"
-#include "sim/experiment/rerun/causes.h"
+#include "sim/explain/rerun/causes.h"
 #include "sim/scenario/load.h"
+#include "sim/search/generate/ordinary_scenario.h"
 #include "tests/explanations/explain_command.h"
 
 #include <cstdlib>

@@ -1,9 +1,9 @@
 // `explain` loses no fix: every change that it can propose gives a valid scenario.
 
-#include "sim/experiment/generate/ordinary_scenario.h"
-#include "sim/experiment/remedy/fixes.h"
+#include "sim/explain/remedy/fixes.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
+#include "sim/search/generate/ordinary_scenario.h"
 #include "tests/explanations/explain_command.h"
 #include "tests/support/pipeline_scenario.h"
 

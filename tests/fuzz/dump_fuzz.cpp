@@ -1,6 +1,6 @@
 // Anything as a file of a log directory; the first byte picks the kind.
 
-#include "sim/tell/export/dump.h"
+#include "sim/picture/export/dump.h"
 
 #include <array>
 #include <cstdint>

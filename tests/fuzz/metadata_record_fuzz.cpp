@@ -1,6 +1,6 @@
 // Anything as the value of a record of the metadata log.
 
-#include "core/protocol/metadata_records.h"
+#include "core/protocol/controller/metadata_records.h"
 #include "tests/fuzz/round_trip.h"
 
 #include <cstdint>

@@ -3,9 +3,9 @@
 
 #include "core/protocol/api_versions.h"
 #include "core/protocol/message.h"
-#include "sim/live/serve/request_frames.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
+#include "sim/serve/request_frames.h"
 
 #include <cstdint>
 #include <set>

@@ -4,7 +4,7 @@
 //     request_seeds RECORDING FOLDER
 
 #include "core/protocol/message.h"
-#include "sim/run/guest_recording.h"
+#include "sim/run/guests/guest_recording.h"
 #include "sim/session/stored_run.h"
 
 #include <fmt/format.h>

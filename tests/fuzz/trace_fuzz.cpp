@@ -3,9 +3,9 @@
 // events, once with a schema of events that the fuzzer makes up too.
 
 #include "core/base/crc32c.h"
+#include "sim/judge/trace/causes/trace_index.h"
 #include "sim/judge/trace/event_text.h"
-#include "sim/judge/trace/trace_file.h"
-#include "sim/judge/trace/trace_index.h"
+#include "sim/judge/trace/files/trace_file.h"
 
 #include <cstdint>
 

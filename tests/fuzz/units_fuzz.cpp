@@ -1,7 +1,7 @@
 // Anything as each kind of file that `audit` reads.
 
 #include "core/base/assert.h"
-#include "sim/scenario/units/units.h"
+#include "sim/audit/units/units.h"
 
 #include <cstdint>
 

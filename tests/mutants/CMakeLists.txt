@@ -19,7 +19,7 @@ add_executable(mutant_probe
 gather_sources(mutant_probe later_faults.cpp mutant_probe.cpp random_search.cpp stories.cpp)
 target_compile_definitions(mutant_probe PRIVATE BROKERSCOPE_MUTANTS)
 target_include_directories(mutant_probe PRIVATE ${PROJECT_BINARY_DIR}/include/tests)
-target_link_libraries(mutant_probe PRIVATE sim_experiment_sweep sim_session brokerscope_flags)
+target_link_libraries(mutant_probe PRIVATE sim_search_sweep sim_session brokerscope_flags)
 use_precompiled(mutant_probe product)
 add_test(NAME mutants.score COMMAND mutant_probe)
 set_tests_properties(mutants.score PROPERTIES LABELS mutants TIMEOUT 900)

@@ -210,7 +210,7 @@ public:
 
     bool score() {
         // No defect causes these two: a write cycle is legal, and a read cycle needs programs that
-        // consume each other's output. tests/sim/live/serve/program_verdicts_test.cpp has both.
+        // consume each other's output. tests/sim/serve/program_verdicts_test.cpp has both.
         Names covered = fired_;
         covered.insert({"write-cycle", "read-cycle"});
         const std::string checks = missing(sim::check_names, covered);

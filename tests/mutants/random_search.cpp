@@ -1,7 +1,7 @@
 #include "tests/mutants/random_search.h"
 
-#include "sim/experiment/sweep/sweep.h"
 #include "sim/platform/crew.h"
+#include "sim/search/sweep/sweep.h"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 // Runs a mutant through the scenarios and the verdict of `brokerscope sweep --random`.
 
 #include "core/base/mutant.h"
-#include "sim/experiment/sweep/seeds.h"
+#include "sim/search/sweep/seeds.h"
 
 #include <cstdint>
 #include <optional>

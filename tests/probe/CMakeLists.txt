@@ -8,12 +8,12 @@ file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
 foreach(unused
         "sim/platform/(allocator|control|crew|process|socket|worker|.*_(browser|macos|windows))"
         "core/base/crc32c_"
-        "sim/scenario/units/"
-        "sim/(app|experiment|live|teach|tell|judge/view|session/inspect)/"
-        "sim/scenario/(differences|schema|write)"
-        "sim/run/(acts_from_outside|guest_recording)"
+        "sim/(audit|cli|crash_test|explain|lessons|pages|picture|screen|search|serve|tell)/"
+        "sim/(judge/view|session/inspect)/"
+        "sim/scenario/(write/(differences|write)|format/schema)"
+        "sim/run/guests/(acts_from_outside|guest_recording)"
         "sim/session/(action_time|confirmed|journal|portable_actions|recording|replay|served_run|session|stored_|version)"
-        "sim/judge/trace/(carriers|causal_graph|schema_|stored_schema|trace_difference|trace_file|trace_index)")
+        "sim/judge/trace/(causes/(carriers|causal_graph|trace_index)|files/(schema_|stored_schema|trace_))")
     list(FILTER sources EXCLUDE REGEX "^${unused}")
 endforeach()
 list(SORT sources)

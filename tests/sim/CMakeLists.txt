@@ -2,8 +2,8 @@
 foreach(room platform language scenario/config_files scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app
         judge/trace judge/view judge/check
-        tell/scene tell/stage tell/export
-        session experiment/rerun experiment/sweep experiment/fault_search experiment/audit
-        live/serve teach/document teach/lesson teach/sandbox teach/viewer app/web app/bench)
+        picture/scene picture/stage picture/export
+        session explain/rerun search/sweep search/fault_search audit
+        serve screen/document lessons screen/sandbox screen/viewer pages cli/bench)
     add_subdirectory(${room})
 endforeach()

@@ -4,12 +4,12 @@
 
 #include "core/env/env.h"
 #include "core/protocol/api_versions.h"
-#include "core/protocol/fetch.h"
-#include "core/protocol/init_producer_id.h"
-#include "core/protocol/list_offsets.h"
-#include "core/protocol/metadata.h"
-#include "core/protocol/offset_for_leader_epoch.h"
-#include "core/protocol/produce.h"
+#include "core/protocol/partitions/fetch.h"
+#include "core/protocol/partitions/list_offsets.h"
+#include "core/protocol/partitions/metadata.h"
+#include "core/protocol/partitions/offset_for_leader_epoch.h"
+#include "core/protocol/partitions/produce.h"
+#include "core/protocol/transactions/init_producer_id.h"
 #include "core/record/record.h"
 #include "tests/support/fake_group.h"
 

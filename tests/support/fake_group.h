@@ -2,16 +2,16 @@
 // A group's coordinator that says what a test tells it to: one consumer is its member, all others
 // are made up. Part of the fake cluster's model; every broker answers from it.
 
-#include "core/protocol/consumer_group_heartbeat.h"
-#include "core/protocol/consumer_protocol.h"
-#include "core/protocol/find_coordinator.h"
-#include "core/protocol/heartbeat.h"
-#include "core/protocol/join_group.h"
-#include "core/protocol/leave_group.h"
+#include "core/protocol/groups/consumer_group_heartbeat.h"
+#include "core/protocol/groups/consumer_protocol.h"
+#include "core/protocol/groups/find_coordinator.h"
+#include "core/protocol/groups/heartbeat.h"
+#include "core/protocol/groups/join_group.h"
+#include "core/protocol/groups/leave_group.h"
+#include "core/protocol/groups/offset_commit.h"
+#include "core/protocol/groups/offset_fetch.h"
+#include "core/protocol/groups/sync_group.h"
 #include "core/protocol/message.h"
-#include "core/protocol/offset_commit.h"
-#include "core/protocol/offset_fetch.h"
-#include "core/protocol/sync_group.h"
 
 #include <functional>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "core/base/bytes.h"
 #include "core/env/network.h"
-#include "core/protocol/produce.h"
+#include "core/protocol/partitions/produce.h"
 #include "core/record/builder.h"
 
 #include <boost/asio/io_context.hpp>

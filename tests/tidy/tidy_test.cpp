@@ -98,9 +98,12 @@ TEST(Tidy, world_judge_and_tellers_keep_apart) {
     const std::map<std::string, std::vector<std::string>> never = {
         {"core/", {"sim/", "gui/"}},
         {"sim/", {"gui/"}},
-        {"sim/world/", {"sim/judge/", "sim/tell/", "sim/run", "sim/session", "sim/teach/lesson"}},
-        {"sim/judge/", {"sim/world/", "sim/tell/", "sim/run", "sim/session", "sim/teach/lesson"}},
-        {"sim/tell/", {"sim/world/", "sim/run", "sim/session", "sim/teach/lesson"}},
+        {"sim/world/",
+         {"sim/judge/", "sim/tell/", "sim/picture/", "sim/run", "sim/session", "sim/lessons"}},
+        {"sim/judge/",
+         {"sim/world/", "sim/tell/", "sim/picture/", "sim/run", "sim/session", "sim/lessons"}},
+        {"sim/tell/", {"sim/world/", "sim/run", "sim/session", "sim/lessons"}},
+        {"sim/picture/", {"sim/world/", "sim/run", "sim/session", "sim/lessons"}},
     };
     for (const auto& [room, used] : includes_of_rooms()) {
         for (const auto& [group, banned] : never) {
@@ -198,16 +201,17 @@ const std::vector<Ban>& bans() {
 
 /// Rooms that talk to people and machines, not to the simulated world.
 bool may_see_the_real_world(const std::string& room) {
-    return room == "sim/platform" || room == "sim/live/serve" || room == "sim/app/cli" ||
-           room == "sim/experiment/sweep" || room == "sim/live/crash_test" ||
-           room == "sim/live/snapshot" || room == "sim/live/data" || room.starts_with("gui");
+    return room == "sim/platform" || room == "sim/serve" || room == "sim/cli" ||
+           room == "sim/search/sweep" || room == "sim/crash_test" || room == "sim/audit/snapshot" ||
+           room == "sim/serve/data" || room.starts_with("gui");
 }
 
 /// A picture decides nothing and prints tenths of a pixel: it may round. Who only listens to a run
 /// decides nothing either: it may do so on a thread of its own.
 bool decides_nothing(const std::string& path, const std::string& line) {
-    const bool draws = room_of(path) == "sim/tell/scene" || room_of(path) == "sim/tell/stage" ||
-                       room_of(path) == "sim/teach/sandbox/screen";
+    const bool draws = room_of(path) == "sim/picture/scene" ||
+                       room_of(path) == "sim/picture/stage" ||
+                       room_of(path) == "sim/screen/sandbox/screen";
     return (draws && line == "#include <cmath>") ||
            (path.starts_with("sim/run/lagging_sink.") &&
             (line == "#include <thread>" || line == "#include <mutex>"));
@@ -233,10 +237,13 @@ TEST(Tidy, nothing_nondeterministic_is_named_in_core_and_sim) {
 TEST(Tidy, users_files_have_one_reader_and_one_writer) {
     // These open /proc, temporary files, or files that the same process has just written.
     const std::vector<std::string> exempt = {
-        "sim/scenario/input/", "sim/live/", "sim/platform/",
-
-        "sim/app/cli/ready_file.cpp",
-        "sim/judge/trace/trace_file.cpp"};  // only the first bytes, to recognize a trace
+        "sim/scenario/input/",
+        "sim/serve/",
+        "sim/crash_test/",
+        "sim/audit/snapshot/",
+        "sim/platform/",
+        "sim/cli/serve/ready_file.cpp",
+        "sim/judge/trace/files/trace_file.cpp"};  // only the first bytes, to recognize a trace
     for (const SourceFile& file : product()) {
         if (std::ranges::any_of(exempt,
                                 [&](const auto& one) { return file.path.starts_with(one); }))

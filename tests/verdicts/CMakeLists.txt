@@ -4,7 +4,7 @@ brokerscope_test(verdicts
     SOURCES record_counts_test.cpp account_test.cpp business_record_test.cpp effect_properties_test.cpp
             incident_keys_test.cpp must_not_pass_test.cpp own_facts_test.cpp
             properties_test.cpp reported_test.cpp rule_pages_test.cpp verdicts_test.cpp
-    DEPENDS sim/session sim/experiment/generate sim/run sim/tell/report sim/scenario core/base
+    DEPENDS sim/session sim/search/generate sim/run sim/tell/report sim/scenario core/base
     LABEL scenario)
 add_dependencies(test_verdicts brokerscope)
 add_test(NAME verdicts.random COMMAND brokerscope sweep --random --seeds 1..300)

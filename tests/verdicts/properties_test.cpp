@@ -1,12 +1,12 @@
 // Properties of the verdict. Each test runs seeded scenarios, changes their events, names or
 // incidents, and judges them again.
 
-#include "sim/experiment/generate/ordinary_scenario.h"
 #include "sim/judge/account/accounting.h"
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/transactions.h"
+#include "sim/search/generate/ordinary_scenario.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

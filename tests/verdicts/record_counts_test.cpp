@@ -1,7 +1,7 @@
 #include "sim/judge/check/record_counts.h"
-#include "sim/experiment/generate/ordinary_scenario.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
+#include "sim/search/generate/ordinary_scenario.h"
 #include "sim/session/library.h"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 
 #include "sim/judge/check/emitted_records.h"
 #include "sim/judge/guarantee/terms.h"
-#include "sim/scenario/limits.h"
+#include "sim/scenario/read/limits.h"
 
 #include <algorithm>
 #include <ranges>

@@ -3,7 +3,7 @@
 // deciding event.
 
 #include "sim/judge/account/deciding_events.h"
-#include "sim/judge/view/harm.h"
+#include "sim/judge/view/records/harm.h"
 
 namespace brokerscope::sim {
 

@@ -3,7 +3,7 @@
 // decided it, and the harms that a picture shows. It can be asked at any moment of the run.
 
 #include "sim/judge/account/account.h"
-#include "sim/judge/view/harm.h"
+#include "sim/judge/view/records/harm.h"
 
 #include <array>
 #include <functional>

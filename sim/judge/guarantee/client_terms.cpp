@@ -3,9 +3,9 @@
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/terms.h"
-#include "sim/scenario/client_config.h"
 #include "sim/scenario/key_hash.h"
-#include "sim/scenario/setting_effects.h"
+#include "sim/scenario/settings/client_config.h"
+#include "sim/scenario/settings/setting_effects.h"
 #include "sim/scenario/transactions.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "sim/judge/guarantee/promises.h"
 
 #include "sim/judge/guarantee/terms.h"
-#include "sim/scenario/forms.h"
-#include "sim/scenario/role_settings.h"
+#include "sim/scenario/format/forms.h"
+#include "sim/scenario/settings/role_settings.h"
 
 #include <algorithm>
 #include <charconv>

@@ -2,7 +2,7 @@
 // Assigns the identities of batch_identity.h in one pass over a trace; private to `TraceIndex`.
 
 #include "core/base/flat_map.h"
-#include "sim/judge/trace/trace_index.h"
+#include "sim/judge/trace/causes/trace_index.h"
 
 #include <map>
 #include <optional>

@@ -5,7 +5,7 @@
 // with a content has that content as its identity, and each later one gets a substitute.
 // `TraceIndex::record_at` takes an identity, and `RecordInBatch::content` is one.
 
-#include "sim/judge/trace/trace_index.h"
+#include "sim/judge/trace/causes/trace_index.h"
 
 namespace brokerscope::sim {
 

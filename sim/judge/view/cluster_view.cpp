@@ -3,7 +3,7 @@
 #include "sim/events/log_file.h"
 #include "sim/events/service_calls.h"
 #include "sim/judge/view/keyed.h"
-#include "sim/judge/view/lost_records.h"
+#include "sim/judge/view/records/lost_records.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "sim/judge/view/fault_target.h"
 
-#include "sim/scenario/forms.h"
+#include "sim/scenario/format/forms.h"
 
 #include <algorithm>
 #include <string>

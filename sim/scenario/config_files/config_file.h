@@ -29,7 +29,7 @@ enum class FileKind : std::uint8_t {
     strimzi,     ///< Strimzi's Kafka, KafkaNodePool and KafkaTopic resources
     topics,      ///< the output of kafka-topics.sh --describe
     snapshot,    ///< from `audit --snapshot`
-    // Only sim/scenario/units reads the rest.
+    // Only sim/audit/units reads the rest.
     log,
     kubernetes,
     helm,

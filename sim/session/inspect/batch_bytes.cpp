@@ -1,10 +1,10 @@
 #include "sim/session/inspect/batch_bytes.h"
 
-#include "core/protocol/fetch.h"
-#include "core/protocol/produce.h"
+#include "core/protocol/partitions/fetch.h"
+#include "core/protocol/partitions/produce.h"
 #include "core/record/batch.h"
 #include "sim/judge/trace/batch_identity.h"
-#include "sim/run/disk_audit.h"
+#include "sim/run/ending/disk_audit.h"
 #include "sim/run/run.h"
 
 #include <fmt/format.h>

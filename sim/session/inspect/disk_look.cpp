@@ -1,7 +1,7 @@
 #include "sim/session/inspect/disk_look.h"
 
 #include "sim/run/run.h"
-#include "sim/scenario/forms.h"
+#include "sim/scenario/format/forms.h"
 #include "sim/session/inspect/log_on_disk.h"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "sim/session/inspect/stored_batches.h"
 
-#include "core/log/offset_index.h"
+#include "core/log/indexes/offset_index.h"
 #include "core/record/batch.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "sim/session/inspect/stored_lookup.h"
 
-#include "core/log/time_index.h"
+#include "core/log/indexes/time_index.h"
 #include "sim/session/inspect/stored_batches.h"
 
 #include <algorithm>

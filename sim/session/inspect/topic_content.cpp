@@ -3,7 +3,7 @@
 #include "core/record/control.h"
 #include "core/record/record.h"
 #include "sim/judge/check/record_counts.h"
-#include "sim/run/disk_audit.h"
+#include "sim/run/ending/disk_audit.h"
 #include "sim/run/run.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 // How much of a difference is chance, the first run tells, made again with other seeds: what lies
 // within their range, or a tenth beside it, tells nothing.
 
-#include "sim/scenario/differences.h"
+#include "sim/scenario/write/differences.h"
 #include "sim/tell/report/report_text.h"
 
 #include <cstdint>

@@ -6,10 +6,10 @@
 
 #include "core/client/network_client.h"
 #include "core/env/env.h"
-#include "core/protocol/alter_client_quotas.h"
-#include "core/protocol/create_partitions.h"
-#include "core/protocol/create_topics.h"
-#include "core/protocol/incremental_alter_configs.h"
+#include "core/protocol/admin/alter_client_quotas.h"
+#include "core/protocol/admin/create_partitions.h"
+#include "core/protocol/admin/create_topics.h"
+#include "core/protocol/admin/incremental_alter_configs.h"
 #include "sim/scenario/fault_spec.h"
 #include "sim/world/app/broker_errand.h"
 

@@ -4,10 +4,10 @@
 
 #include "core/env/env.h"
 #include "sim/scenario/scenario.h"
-#include "sim/world/app/consuming.h"
-#include "sim/world/app/database_sink.h"
-#include "sim/world/app/outbox.h"
-#include "sim/world/app/producing.h"
+#include "sim/world/app/consumers/consuming.h"
+#include "sim/world/app/consumers/database_sink.h"
+#include "sim/world/app/producers/outbox.h"
+#include "sim/world/app/producers/producing.h"
 #include "sim/world/app/record_directory.h"
 
 #include <deque>

@@ -8,8 +8,8 @@
 #include "core/client/cluster_metadata.h"
 #include "core/client/network_client.h"
 #include "core/env/env.h"
-#include "core/protocol/fetch.h"
-#include "core/protocol/list_offsets.h"
+#include "core/protocol/partitions/fetch.h"
+#include "core/protocol/partitions/list_offsets.h"
 #include "core/record/batch.h"
 #include "sim/world/app/committed_reader.h"
 

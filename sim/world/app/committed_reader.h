@@ -3,7 +3,7 @@
 
 #include "core/base/types.h"
 #include "core/client/coordinator_client.h"
-#include "core/protocol/offset_fetch.h"
+#include "core/protocol/groups/offset_fetch.h"
 
 #include <functional>
 #include <map>

@@ -1,5 +1,5 @@
 #include "sim/world/app/offset_reset.h"
-#include "core/protocol/share_offsets.h"
+#include "core/protocol/share/share_offsets.h"
 
 #include <algorithm>
 

@@ -9,8 +9,8 @@
 #include "core/client/coordinator_client.h"
 #include "core/client/network_client.h"
 #include "core/env/env.h"
-#include "core/protocol/list_offsets.h"
-#include "core/protocol/offset_commit.h"
+#include "core/protocol/groups/offset_commit.h"
+#include "core/protocol/partitions/list_offsets.h"
 #include "sim/scenario/fault_spec.h"
 #include "sim/world/app/broker_errand.h"
 

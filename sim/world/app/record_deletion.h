@@ -5,7 +5,7 @@
 #include "core/client/cluster_metadata.h"
 #include "core/client/network_client.h"
 #include "core/env/env.h"
-#include "core/protocol/delete_records.h"
+#include "core/protocol/partitions/delete_records.h"
 #include "sim/scenario/fault_spec.h"
 #include "sim/world/app/broker_errand.h"
 

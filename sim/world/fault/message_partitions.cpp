@@ -1,10 +1,10 @@
 #include "sim/world/fault/message_partitions.h"
 
-#include "core/protocol/fetch.h"
+#include "core/protocol/groups/offset_commit.h"
 #include "core/protocol/message.h"
-#include "core/protocol/offset_commit.h"
-#include "core/protocol/produce.h"
-#include "core/protocol/txn_offset_commit.h"
+#include "core/protocol/partitions/fetch.h"
+#include "core/protocol/partitions/produce.h"
+#include "core/protocol/transactions/txn_offset_commit.h"
 #include "sim/scenario/message_contents.h"
 
 #include <algorithm>

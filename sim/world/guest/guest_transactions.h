@@ -3,7 +3,7 @@
 // that a producer sends in it, and ends with the successful response to EndTxn.
 
 #include "core/env/env.h"
-#include "core/protocol/end_txn.h"
+#include "core/protocol/transactions/end_txn.h"
 
 #include <cstdint>
 #include <map>

@@ -4,7 +4,7 @@
 #include "core/broker/broker.h"
 #include "core/controller/controller.h"
 #include "core/protocol/messages.h"
-#include "core/protocol/peer_identity.h"
+#include "core/protocol/security/peer_identity.h"
 #include "core/record/builder.h"
 #include "sim/world/node/world.h"
 

@@ -1,6 +1,6 @@
 // Random crashes, pauses and cuts over three brokers, judged by the white-box invariants at every
 // event: without a power loss nothing that was committed is lost, and in the end all is equal.
-#include "core/protocol/produce.h"
+#include "core/protocol/partitions/produce.h"
 #include "core/record/builder.h"
 #include "sim/judge/invariant/invariants.h"
 #include "tests/core/broker/chaos_cluster.h"

@@ -4,7 +4,7 @@
 
 #include "core/broker/broker.h"
 #include "core/controller/controller.h"
-#include "core/protocol/create_topics.h"
+#include "core/protocol/admin/create_topics.h"
 #include "sim/world/node/world.h"
 #include "tests/core/broker/story_client.h"
 

@@ -1,8 +1,8 @@
 // Commits while coordinators die, stop, stand still and lose each other: what was acknowledged is
 // there ever after, and what is read was committed.
-#include "core/protocol/find_coordinator.h"
-#include "core/protocol/offset_commit.h"
-#include "core/protocol/offset_fetch.h"
+#include "core/protocol/groups/find_coordinator.h"
+#include "core/protocol/groups/offset_commit.h"
+#include "core/protocol/groups/offset_fetch.h"
 #include "tests/core/broker/chaos_cluster.h"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // How followers come back to their leader when several partitions have to share one connection.
-#include "core/protocol/produce.h"
+#include "core/protocol/partitions/produce.h"
 #include "core/record/builder.h"
 #include "tests/core/broker/chaos_cluster.h"
 

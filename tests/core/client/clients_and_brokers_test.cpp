@@ -4,7 +4,7 @@
 #include "core/consumer/consumer.h"
 #include "core/controller/controller.h"
 #include "core/producer/producer.h"
-#include "core/protocol/create_topics.h"
+#include "core/protocol/admin/create_topics.h"
 #include "tests/support/recorded_world.h"
 
 #include <fmt/format.h>

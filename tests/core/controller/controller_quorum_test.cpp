@@ -1,8 +1,8 @@
 // Three controllers and a broker's observer on the simulated network and disks.
 
 #include "core/metadata/whole_image.h"
-#include "core/protocol/alter_client_quotas.h"
-#include "core/protocol/describe_quorum.h"
+#include "core/protocol/admin/alter_client_quotas.h"
+#include "core/protocol/controller/describe_quorum.h"
 #include "core/raft/snapshot_format.h"
 #include "tests/core/controller/quorum_world.h"
 

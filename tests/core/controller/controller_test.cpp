@@ -1,4 +1,4 @@
-#include "core/protocol/broker_heartbeat.h"
+#include "core/protocol/controller/broker_heartbeat.h"
 #include "tests/core/controller/quorum_world.h"
 
 namespace brokerscope::tests {

@@ -1,4 +1,4 @@
-#include "core/group/consumer_group.h"
+#include "core/group/consumer/consumer_group.h"
 
 #include "core/base/hash.h"
 

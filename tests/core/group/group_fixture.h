@@ -2,8 +2,8 @@
 // A group of the classic protocol with its clients and a log that stores when it is told to: what
 // stories and the random test drive.
 
-#include "core/group/classic_group.h"
-#include "core/protocol/consumer_protocol.h"
+#include "core/group/classic/classic_group.h"
+#include "core/protocol/groups/consumer_protocol.h"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // The steps that Kafka's coordinator takes (tests/vectors/reconciliation.txt).
 
-#include "core/group/member_assignment.h"
+#include "core/group/consumer/member_assignment.h"
 #include "tests/support/paths.h"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 // The rules of a classic group, told as plainly as possible: a list of members, everything counted
 // anew at each step, and a clock that looks at every deadline every second.
 
-#include "core/group/classic_group.h"
+#include "core/group/classic/classic_group.h"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "core/protocol/consumer_protocol.h"
+#include "core/protocol/groups/consumer_protocol.h"
 
 #include "fill.h"
 #include "tests/core/protocol/bytes_of.h"

@@ -3,10 +3,10 @@
 
 #include "fill.h"
 
-#include "core/protocol/consumer_protocol.h"
-#include "core/protocol/group_records.h"
+#include "core/protocol/controller/metadata_records.h"
+#include "core/protocol/groups/consumer_protocol.h"
+#include "core/protocol/groups/group_records.h"
 #include "core/protocol/messages.h"
-#include "core/protocol/metadata_records.h"
 
 #include <gtest/gtest.h>
 

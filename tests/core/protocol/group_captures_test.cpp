@@ -1,7 +1,7 @@
 // What real consumers said to a coordinator, and what they took for an answer
 // (tests/vectors/group-captures.txt).
 
-#include "core/protocol/consumer_protocol.h"
+#include "core/protocol/groups/consumer_protocol.h"
 #include "core/protocol/messages.h"
 #include "tests/support/paths.h"
 

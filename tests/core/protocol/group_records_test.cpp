@@ -1,4 +1,4 @@
-#include "core/protocol/group_records.h"
+#include "core/protocol/groups/group_records.h"
 
 #include "fill.h"
 #include "tests/core/protocol/bytes_of.h"

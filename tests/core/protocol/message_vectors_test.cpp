@@ -3,12 +3,12 @@
 
 #include "fill.h"
 
-#include "core/protocol/consumer_protocol.h"
+#include "core/protocol/controller/metadata_records.h"
 #include "core/protocol/decoder.h"
 #include "core/protocol/encoder.h"
-#include "core/protocol/group_records.h"
+#include "core/protocol/groups/consumer_protocol.h"
+#include "core/protocol/groups/group_records.h"
 #include "core/protocol/messages.h"
-#include "core/protocol/metadata_records.h"
 #include "tests/support/paths.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "core/protocol/metadata_records.h"
+#include "core/protocol/controller/metadata_records.h"
 #include "tests/core/protocol/bytes_of.h"
 
 #include <gtest/gtest.h>

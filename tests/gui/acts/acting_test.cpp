@@ -4,8 +4,8 @@
 #include "gui/panels/acting.h"
 #include "tests/gui/support/scripted_window.h"
 
+#include "sim/picture/scene/timeline/timeline.h"
 #include "sim/scenario/load.h"
-#include "sim/tell/scene/timeline.h"
 
 #include <QMenu>
 #include <QTemporaryDir>

@@ -3,7 +3,7 @@
 #include "gui/audit/audit_page.h"
 #include "gui/editor/editing.h"
 #include "gui/engine/system_motion.h"
-#include "gui/panels/problems_panel.h"
+#include "gui/panels/results/problems_panel.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/paths.h"

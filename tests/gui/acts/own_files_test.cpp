@@ -2,7 +2,7 @@
 
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
-#include "sim/teach/lesson/model/new_lesson.h"
+#include "sim/lessons/model/new_lesson.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <gmock/gmock.h>

@@ -1,8 +1,8 @@
 // The sandbox in the window, by mouse and by keys.
 
 #include "gui/sandbox/sandbox_page.h"
+#include "sim/picture/scene/drawing/sketch.h"
 #include "sim/scenario/load.h"
-#include "sim/tell/scene/sketch.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QTemporaryDir>

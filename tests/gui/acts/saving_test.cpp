@@ -5,10 +5,10 @@
 #include "gui/engine/save_file.h"
 #include "gui/engine/settings.h"
 #include "gui/export/film.h"
-#include "sim/judge/trace/trace_file.h"
-#include "sim/scenario/writer.h"
+#include "sim/judge/trace/files/trace_file.h"
+#include "sim/lessons/model/new_lesson.h"
+#include "sim/scenario/write/writer.h"
 #include "sim/session/version.h"
-#include "sim/teach/lesson/model/new_lesson.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/paths.h"
 

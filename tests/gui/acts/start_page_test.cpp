@@ -3,8 +3,8 @@
 #include "gui/home/start_page.h"
 #include "gui/home/library_page.h"
 #include "gui/lesson/lesson_panel.h"
+#include "sim/lessons/play/grading.h"
 #include "sim/session/library.h"
-#include "sim/teach/lesson/play/grading.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAbstractButton>

@@ -2,7 +2,7 @@
 // file at three of them.
 
 #include "gui/lesson/lesson_panel.h"
-#include "sim/teach/lesson/lint/sight.h"
+#include "sim/lessons/lint/sight.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAbstractButton>

@@ -1,6 +1,6 @@
 // Time in the window: it passes only while the world plays, and the pace is said beside it.
 
-#include "sim/tell/scene/timeline.h"
+#include "sim/picture/scene/timeline/timeline.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QLabel>

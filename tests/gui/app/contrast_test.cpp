@@ -1,6 +1,6 @@
 // Every text of the frame can be read: it is measured in the picture, whatever rule coloured it.
 
-#include "sim/tell/scene/sketch.h"
+#include "sim/picture/scene/drawing/sketch.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAbstractButton>

@@ -1,7 +1,7 @@
 // A click on a thing fills the inspector with what is true of it at the cursor.
 
 #include "gui/engine/entity_ref.h"
-#include "sim/tell/scene/membership.h"
+#include "sim/picture/scene/membership.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QTreeView>

@@ -1,9 +1,9 @@
 // A run opens on its first problem, says why, and offers the fix that was tested.
 
 #include "gui/panels/comparison.h"
-#include "gui/panels/problems_panel.h"
+#include "gui/panels/results/problems_panel.h"
+#include "sim/screen/problems/problem_words.h"
 #include "sim/session/library.h"
-#include "sim/teach/problems/problem_words.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/paths.h"
 

@@ -1,8 +1,8 @@
 #pragma once
 // A draw list with one of everything, for tests of the painter and the canvas.
 
-#include "sim/tell/scene/draw_list.h"
-#include "sim/tell/scene/theme.h"
+#include "sim/picture/scene/drawing/draw_list.h"
+#include "sim/picture/scene/drawing/theme.h"
 
 #include <string>
 #include <utility>

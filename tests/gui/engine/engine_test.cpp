@@ -1,6 +1,6 @@
 #include "gui/engine/engine.h"
 
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "tests/gui/support/recordings.h"
 
 #include <QSignalSpy>

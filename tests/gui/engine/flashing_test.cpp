@@ -3,8 +3,8 @@
 
 #include "gui/engine/playback.h"
 
-#include "sim/tell/scene/logs.h"
-#include "sim/tell/stage/stage.h"
+#include "sim/picture/scene/logs/logs.h"
+#include "sim/picture/stage/stage.h"
 #include "tests/gui/support/recordings.h"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 
 #include "gui/engine/playback.h"
 
-#include "sim/tell/stage/stage.h"
+#include "sim/picture/stage/stage.h"
 #include "tests/gui/support/recordings.h"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 
 #include "core/base/random.h"
 #include "sim/judge/view/view_text.h"
-#include "sim/tell/scene/visible.h"
+#include "sim/picture/scene/visible.h"
 #include "tests/gui/support/recordings.h"
 
 #include <QSignalSpy>

@@ -2,6 +2,6 @@
 #   BROKERSCOPE_FUZZ_ACTS=100000 build/asan/bin/test_gui_fuzz
 brokerscope_test(gui/fuzz
     SOURCES random_hand_test.cpp $<TARGET_OBJECTS:test_gui_main>
-    DEPENDS gui/app gui/panels gui/canvas gui/engine sim/session sim/tell/scene core/base
+    DEPENDS gui/app gui/panels gui/canvas gui/engine sim/session sim/picture/scene core/base
     LIBRARIES Qt6::Widgets Qt6::Test
     LABEL fuzz)

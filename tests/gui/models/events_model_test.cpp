@@ -1,7 +1,7 @@
 #include "gui/models/events_model.h"
 
 #include "core/base/random.h"
-#include "sim/tell/scene/visible.h"
+#include "sim/picture/scene/visible.h"
 #include "tests/gui/models/open_workspace.h"
 
 #include <QAbstractItemModelTester>

@@ -1,6 +1,6 @@
 // A real directory answers as the simulated disk does, and a log leaves the same files on both.
 
-#include "sim/app/bench/real_storage.h"
+#include "sim/cli/bench/real_storage.h"
 #include "core/log/log.h"
 #include "core/record/builder.h"
 #include "tests/support/disk_env.h"

@@ -1,7 +1,7 @@
 // The settings of the authorizer count only with values that are modeled.
 
-#include "sim/scenario/secrets.h"
-#include "sim/scenario/setting_catalog.h"
+#include "sim/scenario/settings/secrets.h"
+#include "sim/scenario/settings/setting_catalog.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #include "sim/scenario/disk_spec.h"
 
+#include "sim/scenario/format/schema.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/schema.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "tests/sim/scenario/files.h"
 
 #include <gmock/gmock.h>

@@ -1,6 +1,6 @@
 // What is no text, no YAML or no tree is refused before anything else looks at it.
 
-#include "sim/scenario/document.h"
+#include "sim/scenario/yaml/document.h"
 
 #include "tests/sim/scenario/files.h"
 

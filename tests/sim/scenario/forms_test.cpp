@@ -1,4 +1,4 @@
-#include "sim/scenario/forms.h"
+#include "sim/scenario/format/forms.h"
 
 #include "sim/scenario/diagnostics.h"
 

@@ -1,7 +1,7 @@
 // The keys `timestamp`, `size`, `emit` and `on.refusal`, JSON values, and brokers named by their
 // IDs.
 
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "tests/sim/scenario/files.h"
 
 #include <gmock/gmock.h>

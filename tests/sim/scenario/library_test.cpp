@@ -1,9 +1,9 @@
 // The library's files are good, say everything in two languages, and read back as they are written.
 
+#include "sim/scenario/format/schema.h"
 #include "sim/scenario/load_variants.h"
-#include "sim/scenario/schema.h"
-#include "sim/scenario/writer.h"
-#include "sim/scenario/yaml_mistake.h"
+#include "sim/scenario/write/writer.h"
+#include "sim/scenario/yaml/yaml_mistake.h"
 #include "tests/sim/scenario/files.h"
 #include "tests/support/paths.h"
 

@@ -2,7 +2,7 @@
 
 #include "core/base/api_key.h"
 #include "sim/scenario/event_fields.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "tests/sim/scenario/files.h"
 
 #include <gmock/gmock.h>

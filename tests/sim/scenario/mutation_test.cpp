@@ -1,8 +1,8 @@
 // Whatever is done to a good file, loading it ends with a scenario or with errors.
 
 #include "core/base/random.h"
-#include "sim/scenario/shape.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/format/shape.h"
+#include "sim/scenario/write/writer.h"
 #include "tests/sim/scenario/files.h"
 
 #include <gtest/gtest.h>

@@ -1,9 +1,9 @@
 // Settings pasted from real configuration files, and librdkafka's names and rules.
 
-#include "sim/scenario/client_config.h"
-#include "sim/scenario/setting_catalog.h"
-#include "sim/scenario/stored_text.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/settings/client_config.h"
+#include "sim/scenario/settings/setting_catalog.h"
+#include "sim/scenario/write/stored_text.h"
+#include "sim/scenario/write/writer.h"
 #include "tests/sim/scenario/files.h"
 
 #include <gmock/gmock.h>

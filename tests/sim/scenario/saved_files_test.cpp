@@ -1,7 +1,7 @@
 // A file is the same in whatever form somebody's editor saves it, or the message says how to save
 // it.
 
-#include "sim/scenario/document.h"
+#include "sim/scenario/yaml/document.h"
 #include "tests/sim/scenario/files.h"
 
 #include <gmock/gmock.h>

@@ -1,10 +1,10 @@
 // Quotes, escapes and line folding: a value is what the user wrote, or the file is rejected.
 
 #include "core/base/random.h"
-#include "sim/scenario/differences.h"
-#include "sim/scenario/document.h"
-#include "sim/scenario/writer.h"
-#include "sim/scenario/yaml_text.h"
+#include "sim/scenario/write/differences.h"
+#include "sim/scenario/write/writer.h"
+#include "sim/scenario/yaml/document.h"
+#include "sim/scenario/yaml/yaml_text.h"
 #include "tests/sim/scenario/files.h"
 
 #include <gmock/gmock.h>

@@ -1,5 +1,5 @@
 #include "sim/scenario/load.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 
 #include <gmock/gmock.h>
 

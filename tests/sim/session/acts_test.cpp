@@ -1,7 +1,7 @@
 // What can be done to things: over the whole library, at many moments, whatever the list calls
 // legal touches something, and saved as a scenario it replays to the same run.
 
-#include "sim/teach/actions/acts.h"
+#include "sim/screen/actions/acts.h"
 #include "core/base/random.h"
 #include "sim/judge/view/view_timeline.h"
 #include "sim/scenario/load.h"

@@ -2,7 +2,7 @@
 
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 #include "sim/tell/report/report_text.h"
 #include "tests/support/paths.h"
 

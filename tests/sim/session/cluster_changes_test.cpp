@@ -2,7 +2,7 @@
 
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/write/writer.h"
 
 #include <gmock/gmock.h>
 

@@ -1,9 +1,9 @@
 // A saved action on a message finds that message again, whatever the timing of the run.
 
 #include "sim/scenario/load.h"
+#include "sim/screen/actions/acts_parts.h"
 #include "sim/session/library.h"
 #include "sim/session/recording.h"
-#include "sim/teach/actions/acts_parts.h"
 
 #include <gmock/gmock.h>
 

@@ -1,7 +1,7 @@
 // Scenario text of an earlier release gets that release's defaults as explicit settings.
 
-#include "sim/scenario/role_settings.h"
-#include "sim/scenario/writer.h"
+#include "sim/scenario/settings/role_settings.h"
+#include "sim/scenario/write/writer.h"
 #include "sim/session/recording.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"

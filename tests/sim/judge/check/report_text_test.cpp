@@ -1,7 +1,7 @@
 // Reports and explanations as text, for values that an ordinary run does not have.
 
 #include "core/base/printable.h"
-#include "sim/experiment/explain/explanation.h"
+#include "sim/explain/explanation.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/tell/report/side_by_side.h"
 

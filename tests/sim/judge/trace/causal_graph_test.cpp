@@ -1,5 +1,5 @@
-#include "sim/judge/trace/causal_graph.h"
-#include "sim/judge/trace/carriers.h"
+#include "sim/judge/trace/causes/causal_graph.h"
+#include "sim/judge/trace/causes/carriers.h"
 #include "sim/judge/trace/event_text.h"
 #include "tests/sim/judge/trace/made_run.h"
 

@@ -1,8 +1,8 @@
 // docs/reference/events.md against the code: its table of events has each kind with its fields, in
 // order.
 
+#include "sim/judge/trace/causes/trace_index.h"
 #include "sim/judge/trace/packed_event.h"
-#include "sim/judge/trace/trace_index.h"
 #include "tests/support/paths.h"
 
 #include <fmt/format.h>

@@ -4,8 +4,8 @@
 #include "core/base/crc32c.h"
 #include "core/base/varint.h"
 #include "sim/judge/trace/codec.h"
-#include "sim/judge/trace/stored_schema.h"
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/stored_schema.h"
+#include "sim/judge/trace/files/trace_file.h"
 
 #include <initializer_list>
 #include <string>

@@ -1,7 +1,7 @@
 // Traces of products with other events than ours: what both know is read, the rest passed over.
 
 #include "sim/judge/trace/event_text.h"
-#include "sim/judge/trace/trace_difference.h"
+#include "sim/judge/trace/files/trace_difference.h"
 #include "tests/sim/judge/trace/made_file.h"
 #include "tests/sim/judge/trace/made_run.h"
 

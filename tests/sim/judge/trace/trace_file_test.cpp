@@ -1,4 +1,4 @@
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "core/base/hash.h"
 #include "tests/sim/judge/trace/made_file.h"
 #include "tests/sim/judge/trace/made_run.h"

@@ -1,5 +1,5 @@
-#include "sim/judge/trace/whole_file.h"
-#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/files/whole_file.h"
+#include "sim/judge/trace/files/trace_file.h"
 #include "tests/support/shell.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "sim/world/app/database_sink.h"
+#include "sim/world/app/consumers/database_sink.h"
 #include "tests/support/disk_env.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "sim/world/app/parking.h"
+#include "sim/world/app/consumers/parking.h"
 
 #include <gtest/gtest.h>
 

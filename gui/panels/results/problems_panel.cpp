@@ -1,0 +1,218 @@
+// The panel's work and its effect on the stage. See problems_panel.h.
+
+#include "gui/panels/results/problems_panel.h"
+
+#include "gui/engine/truncated.h"
+
+#include <QLabel>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::gui {
+
+using namespace Qt::StringLiterals;
+
+ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent)
+    : QWidget(parent), workspace_(workspace), scroll_(new QScrollArea(this)) {
+    setObjectName(u"problems"_s);
+    scroll_->setWidgetResizable(true);
+    scroll_->setFrameShape(QFrame::NoFrame);
+    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll_->setFocusPolicy(Qt::NoFocus);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    rows->addWidget(scroll_, 1);
+
+    connect(&workspace_, &Workspace::opened, this, [this] {
+        goes_there_ = true;
+        left_at_ = workspace_.playback()->position();
+        listing_.reset();
+        list();
+    });
+    for (const auto signal :
+         {&Workspace::closed, &Workspace::revealsChanged, &Workspace::languageChanged})
+        connect(&workspace_, signal, this, &ProblemsPanel::list);
+    connect(&workspace_, &Workspace::branchChanged, this, [this] {
+        goes_there_ = false;
+        list();
+    });
+    connect(&workspace_, &Workspace::moved, this, &ProblemsPanel::markStep);
+    connect(&workspace_, &Workspace::themeChanged, this, &ProblemsPanel::retheme);
+    connect(&workspace_, &Workspace::progressed, this,
+            [this](quint64 job, double, const QString& reruns) { showProgress(job, reruns); });
+    retheme();
+    fill();
+}
+
+void ProblemsPanel::setActive(bool is_active) {
+    if (std::exchange(is_active_, is_active) == is_active) return;
+    goes_there_ = false;
+    list();
+}
+
+void ProblemsPanel::goToFirst() {
+    goes_there_ = true;
+    left_at_ = workspace_.playback()->position();
+    goThere();
+}
+
+void ProblemsPanel::list() {
+    const bool may_list = is_active_ && showsResults(workspace_) && !workspace_.actsElsewhere();
+    const RecordingPtr run = may_list ? workspace_.sharedRecording() : nullptr;
+    if (run != nullptr && run == listing_ && listed_in_ == workspace_.language()) return;
+    // In another language, the same problem stays open.
+    const std::optional<std::size_t> open =
+        problems_ && problems_->recording() == run ? problems_->chosen() : 0;
+    workspace_.engine().cancel(std::exchange(job_, 0));
+    problems_.reset();
+    listing_ = run;
+    listed_in_ = workspace_.language();
+    if (run != nullptr)
+        job_ = workspace_.engine().postAside(
+            [run, language = listed_in_](const JobControl&) {
+                return sim::list_problems(*run, language);
+            },
+            [this, run, open](std::vector<sim::ListedProblem> found) {
+                job_ = 0;
+                const bool has_any = !found.empty() && run != fixed_.lock();
+                problems_.emplace(run, std::move(found)).choose(has_any ? open : std::nullopt);
+                Q_EMIT listed();
+                if (!wanted_check_.empty()) return chooseCheck(std::exchange(wanted_check_, {}));
+                goThere();
+                diagnose();
+            });
+    fill();
+    Q_EMIT listed();
+}
+
+void ProblemsPanel::chooseCheck(const std::string& check) {
+    wanted_check_ = problems_ ? "" : check;
+    if (!problems_) return;
+    const std::vector<sim::ListedProblem>& all = problems_->list();
+    const auto found = std::ranges::find_if(all, [&](const sim::ListedProblem& one) {
+        return std::ranges::count(one.checks, check) > 0;
+    });
+    if (found != all.end()) problems_->choose(static_cast<std::size_t>(found - all.begin()));
+    goThere();
+    diagnose();
+}
+
+void ProblemsPanel::choose(std::optional<std::size_t> problem, const std::string& record) {
+    if (!problems_) return;
+    problems_->choose(problem, record);
+    workspace_.playback()->pause();
+    goes_there_ = true;
+    left_at_ = workspace_.playback()->position();
+    goThere();
+    diagnose();
+}
+
+bool ProblemsPanel::press(const std::string& entity) {
+    if (!problems_ || !problems_->choose_by(entity, workspace_.recordOf(entity),
+                                            workspace_.playback()->position().event))
+        return false;
+    // What was clicked must stay under the pointer.
+    goes_there_ = false;
+    diagnose();
+    return true;
+}
+
+/// Never takes the cursor from a user who has moved it meanwhile.
+void ProblemsPanel::goThere() {
+    Playback& playback = *workspace_.playback();
+    goes_there_ = goes_there_ && !playback.playing() && playback.position() == left_at_;
+    const sim::Problems* found = problems();
+    if (!goes_there_ || found == nullptr) return;
+    showOnStage();
+    if (found->chosen()) playback.seek(found->event());
+    left_at_ = playback.position();
+}
+
+void ProblemsPanel::showOnStage() {
+    const bool is_chosen = problems_ && problems_->chosen();
+    Q_EMIT stagingWanted(is_chosen ? problems_->staging() : sim::stage::Options{});
+    if (problems_) workspace_.playback()->set_landmarks(problems_->landmarks());
+}
+
+void ProblemsPanel::diagnose(bool reruns) {
+    if (!problems_) return;
+    workspace_.engine().cancel(std::exchange(job_, 0));
+    const std::optional<std::size_t> chosen = problems_->chosen();
+    // Reruns can take seconds, which nobody should pay for a panel that is closed.
+    if (chosen && problems_->diagnosis() == nullptr && isVisible()) {
+        was_canceled_ = !reruns;
+        job_ = workspace_.engine().postAside(
+            [run = problems_->recording(), problem = problems_->list()[*chosen],
+             record = problems_->record(), document = workspace_.document(),
+             reruns](const JobControl& control) {
+                return sim::diagnose(*run, problem,
+                                     {.variants = document ? other_variants(*document, *run)
+                                                           : std::vector<scenario::Scenario>{},
+                                      .record = record,
+                                      .reruns = reruns,
+                                      .go_on = [&control, told = 0](int done) mutable {
+                                          if (std::exchange(told, done) != done)
+                                              control.report(-1, QString::number(done));
+                                          return control.goOn();
+                                      }});
+            },
+            [this](sim::Diagnosis made) {
+                job_ = 0;
+                if (problems_) problems_->set_diagnosis(std::move(made));
+                Q_EMIT listed();
+                goThere();
+                fill();
+            });
+    }
+    fill();
+}
+
+void ProblemsPanel::showProgress(quint64 job, const QString& reruns) {
+    if (job == job_ && progress_ != nullptr)
+        progress_->setText(workspace_.say("Looking for the cause and a fix: rerun {}", reruns));
+}
+
+void ProblemsPanel::runFix(bool compares) {
+    const sim::Diagnosis* diagnosis = problems_ ? problems_->diagnosis() : nullptr;
+    if (diagnosis == nullptr || !diagnosis->fix || !problems_) return;
+    const sim::TestedFix& fix = *diagnosis->fix;
+    job_ = workspace_.engine().postAside(
+        [run = problems_->recording(), fix](const JobControl& control) {
+            return sim::run_with_fix(*run, fix, control.asker());
+        },
+        [this, compares, name = fix.name, settings = fix.settings, result = fix.result,
+         start = problems_->replay_start(),
+         landmarks = problems_->landmarks()](const RecordingPtr& fixed) {
+            job_ = 0;
+            goes_there_ = false;
+            showOnStage();
+            fill();
+            if (compares) {
+                Q_EMIT comparisonWanted(fixed, toQt(name));
+            } else {
+                fixed_ = fixed;
+                fixed_result_ = toQt(result);
+                Q_EMIT fixWanted(fixed, settings, name);
+            }
+            workspace_.playback()->seek(start);
+            workspace_.playback()->set_landmarks(landmarks);
+            workspace_.playback()->play();
+        });
+    fill();
+}
+
+void ProblemsPanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (job_ == 0) diagnose();
+}
+
+void ProblemsPanel::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    if (pinsFix() != was_pinned_) fill();
+}
+
+}  // namespace brokerscope::gui

@@ -1,0 +1,14 @@
+brokerscope_library(sim/crash_test
+    SOURCES fault_plan.cpp faults.cpp first_test_file.cpp frameworks.cpp hooks.cpp placeholders.cpp
+            problems.cpp quiet_clock.cpp relay.cpp search.cpp storms.cpp workspace.cpp report/coverage.cpp
+            report/diagnosis.cpp report/record_causes.cpp report/report_data.cpp report/report_text.cpp
+            report/wording.cpp results/account.cpp results/difference.cpp results/input_match.cpp
+            results/record_history.cpp results/reference.cpp results/result_check.cpp trial/trial.cpp
+            trial/trial_faults.cpp trial/trial_folders.cpp trial/trial_history.cpp trial/trial_judge.cpp
+            trial/trial_parts.cpp trial/trial_pool.cpp trial/trial_processes.cpp trial/trial_progress.cpp
+            trial/trial_proxies.cpp trial/trial_requests.cpp trial/trial_results.cpp
+            trial/trial_share_groups.cpp trial/trial_worker.cpp
+    DEPENDS sim/serve sim/session/inspect sim/session sim/run sim/tell/report sim/judge/trace
+            sim/scenario core/protocol core/base sim/scenario/input sim/serve/security sim/platform
+            core/metadata core/record core/trace sim/judge/view
+    LIBRARIES fmt::fmt)

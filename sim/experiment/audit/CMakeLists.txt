@@ -1,9 +1,0 @@
-brokerscope_library(sim/experiment/audit
-    SOURCES audit.cpp audit_html.cpp audit_json.cpp audit_sarif.cpp audit_text.cpp fixes.cpp intake.cpp
-            intake_cluster.cpp intake_nodes.cpp intake_topic.cpp intake_version.cpp on_screen.cpp proof.cpp
-            remedies.cpp scan.cpp scan_list.cpp scan_plan.cpp searches.cpp setup.cpp summary.cpp verdict.cpp
-            wording.cpp
-    DEPENDS sim/scenario/config_files sim/experiment/fault_search sim/session sim/run sim/experiment/explain
-            sim/tell/export sim/tell/report sim/judge/verdict sim/scenario core/base sim/scenario/units
-            sim/judge/guarantee
-    LIBRARIES fmt::fmt)

@@ -1,7 +1,0 @@
-brokerscope_library(sim/experiment/sweep
-    SOURCES coverage_html.cpp faults_tried.cpp later_faults.cpp pinned_faults.cpp
-            search_coverage.cpp seeds.cpp shrink.cpp smaller.cpp sweep.cpp symptoms.cpp tally.cpp
-            tally_json.cpp tally_text.cpp
-    DEPENDS sim/experiment/rerun core/base core/trace sim/experiment/generate sim/judge/metrics sim/run
-            sim/scenario sim/session sim/tell/report sim/platform
-    LIBRARIES fmt::fmt)

@@ -1,0 +1,50 @@
+#include "sim/judge/view/records/harm.h"
+
+#include "core/base/assert.h"
+
+#include <set>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace {
+
+std::int64_t& counter_for(Harm::Kind kind, HarmCounts& counts) {
+    using enum Harm::Kind;
+    switch (kind) {
+        case lost:
+        case skipped: return counts.lost;
+        case written_twice:
+        case processed_twice: return counts.duplicated;
+        case written_late:
+        case processed_late: return counts.out_of_order;
+        case bypassed: return counts.bypassed;
+        case removed: return counts.removed;
+        case failed: return counts.failed;
+        case dropped: return counts.dropped;
+        case withdrawn: return counts.withdrawn;
+        case outdated: return counts.outdated;
+        case finding: break;
+    }
+    UNREACHABLE("a finding is counted by its check");
+}
+
+}  // namespace
+
+HarmCounts count_harm(std::span<const Harm> harms, core::trace::EventId event) {
+    HarmCounts counts;
+    std::set<std::pair<const std::int64_t*, RecordId>> counted;
+    for (const Harm& harm : harms) {
+        if (harm.since > event) break;
+        if (!harm.holds_at(event)) continue;
+        if (harm.kind == Harm::Kind::finding) {
+            counts.findings[std::to_underlying(harm.check)] += harm.count;
+            continue;
+        }
+        std::int64_t& counter = counter_for(harm.kind, counts);
+        if (counted.emplace(&counter, harm.origin).second) ++counter;
+    }
+    return counts;
+}
+
+}  // namespace brokerscope::sim

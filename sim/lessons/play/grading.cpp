@@ -1,0 +1,171 @@
+#include "sim/lessons/play/grading.h"
+
+#include "sim/lessons/challenge/answer_actions.h"
+#include "sim/lessons/model/challenge_words.h"
+#include "sim/lessons/model/lab.h"
+#include "sim/platform/crew.h"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <tuple>
+
+namespace brokerscope::sim::lesson {
+
+namespace {
+
+/// Empty if the moves reach the goal.
+std::string why_missed(const Lesson& lab, std::uint64_t variant, Moves moves,
+                       std::string_view language) {
+    if (!lab.is_own)
+        moves.actions = upgraded_actions(moves.actions, lab.id, without_case(lab, variant));
+    const auto attempt = replay(lab_variant(lab, variant), moves, [](double) { return true; });
+    if (!attempt) return "it does not replay: " + attempt.error();
+    if (attempt->judged.reached) return {};
+    for (const Finding& finding : attempt->judged.goal)
+        if (!finding.holds) return goal_words(finding, language);
+    return "it uses more actions, or other targets, than the lab allows";
+}
+
+const StepRecord* task_record(const Mark& mark, const Lesson& lab) {
+    const auto found = mark.answers.lessons.find(lab_key(lab.id, mark.student));
+    return found == mark.answers.lessons.end() || found->second.steps.empty()
+               ? nullptr
+               : &found->second.steps.back();
+}
+
+std::uint64_t variant_done(const Lesson& lab, std::string_view student, const Moves& moves) {
+    const std::uint64_t number = variant_number(lab, student);
+    // A teacher's own lab has had its cases for as long as students have had the lab.
+    return moves.had_cases || lab.is_own ? number : without_case(lab, number);
+}
+
+/// One student's record of one question.
+struct Choice {
+    std::size_t mark;
+    std::size_t step;
+    StepRecord* record;
+};
+
+/// For each choice: `1` if it is right, `0` if it is wrong, and `-` if the screen does not take it.
+std::string results_of(const Lesson& lesson, const std::vector<Choice>& choices) {
+    const auto prepared = prepare(lesson);
+    std::string results(choices.size(), '-');
+    for (std::size_t i = 0; prepared && i < choices.size(); ++i) {
+        const auto& [mark, step, record] = choices[i];
+        if (step >= lesson.steps.size()) continue;
+        LessonPlayer player(*prepared);
+        player.stand_at(step);
+        if (player.answer(record->chosen) || (record->number && player.number(*record->number)) ||
+            player.point(record->pointed))
+            results[i] = player.records()[step].right.value_or(false) ? '1' : '0';
+    }
+    return results;
+}
+
+}  // namespace
+
+bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnProgress& go_on) {
+    std::map<std::string, std::vector<Choice>> by_lesson;
+    // Without their lesson, they count as the file says, as they did in releases that checked none.
+    std::vector<std::size_t> unchecked(marks.size());
+    for (std::size_t mark = 0; mark < marks.size(); ++mark)
+        for (auto& [id, done] : marks[mark].answers.lessons)
+            for (std::size_t step = 0; step < done.steps.size() && !id.contains('@'); ++step)
+                if (StepRecord& record = done.steps[step];
+                    record.right || !answer_text(record).empty()) {
+                    if (library.find(id) == nullptr)
+                        ++unchecked[mark];
+                    else
+                        by_lesson[id].push_back({mark, step, &record});
+                }
+    const std::vector work(by_lesson.begin(), by_lesson.end());
+    std::vector<std::size_t> unconfirmed(marks.size());
+    const auto use = [&](const std::vector<Choice>& choices, const std::string& results) {
+        for (std::size_t i = 0; i < choices.size(); ++i) {
+            const auto& [mark, step, record] = choices[i];
+            const char result = i < results.size() ? results[i] : '-';
+            if (record->right.value_or(false) && result != '1') ++unconfirmed[mark];
+            // The student saw it marked wrong, even if the lesson has changed since.
+            const bool is_right = result == '1' && record->right.value_or(true);
+            record->right =
+                result == '-' || record->revealed ? std::nullopt : std::optional(is_right);
+        }
+    };
+    std::size_t finished = 0;
+    do_apart(
+        work.size(), workers_of_this_machine(),
+        [&](std::uint64_t piece) {
+            const Lesson& lesson = *library.find(work[piece].first);
+            return lesson.lab ? "" : results_of(lesson, work[piece].second);
+        },
+        [&](const PieceDone* done) {
+            if (done != nullptr) {
+                ++finished;
+                use(work[done->piece].second, done->died ? "" : done->text);
+            }
+            return go_on(static_cast<double>(finished) / static_cast<double>(work.size()));
+        });
+    for (std::size_t i = 0; i < marks.size(); ++i) {
+        marks[i].count();
+        if (unconfirmed[i] > 0)
+            marks[i].add_problem(fmt::format(
+                "answers that the file calls right, but your lessons do not: {}", unconfirmed[i]));
+        if (unchecked[i] > 0)
+            marks[i].add_problem(fmt::format(
+                "answers that count unchecked, because --course does not have their lesson: {}",
+                unchecked[i]));
+    }
+    return finished == work.size();
+}
+
+bool grade_labs(std::vector<Mark>& marks, const std::vector<const Lesson*>& labs,
+                const Glossary& glossary, std::string_view language, const OnProgress& go_on) {
+    // By lab, variant and moves. Many students choose the same settings, whose search runs only
+    // once.
+    std::map<std::tuple<std::size_t, std::uint64_t, Moves>, std::vector<LabMark*>> waiting;
+    for (Mark& mark : marks) {
+        mark.labs.assign(labs.size(), {});
+        for (std::size_t i = 0; i < labs.size(); ++i) {
+            LabMark& result = mark.labs[i];
+            result.id = labs[i]->id;
+            const StepRecord* record = task_record(mark, *labs[i]);
+            if (record == nullptr) continue;
+            const Lesson own = for_student(*labs[i], mark.student);
+            if (const Question* question = own.steps.back().question(); question == nullptr) {
+                result.is_attempted = !record->moves.empty();
+                if (result.is_attempted)
+                    waiting[{i, variant_done(*labs[i], mark.student, record->moves), record->moves}]
+                        .push_back(&result);
+            } else if (record->revealed) {
+                result = {own.id, true, false, "the answer was revealed"};
+            } else if (record->chosen.size() == 1 && record->chosen[0] < question->answers.size()) {
+                const Answer& answer = question->answers[record->chosen[0]];
+                const bool is_right = std::holds_alternative<Always>(answer.right);
+                result = {own.id, true, is_right,
+                          is_right ? "" : plain(runs_of(answer.text, nullptr, glossary, language))};
+            }
+        }
+    }
+    const std::vector work(waiting.begin(), waiting.end());
+    std::size_t finished = 0;
+    do_apart(
+        work.size(), workers_of_this_machine(),
+        [&](std::uint64_t piece) {
+            const auto& [lab, variant, moves] = work[piece].first;
+            return why_missed(*labs[lab], variant, moves, language);
+        },
+        [&](const PieceDone* done) {
+            if (done != nullptr) {
+                ++finished;
+                for (LabMark* result : work[done->piece].second) {
+                    result->has_passed = !done->died && done->text.empty();
+                    result->why = (done->died ? "it does not replay: " : "") + done->text;
+                }
+            }
+            return go_on(static_cast<double>(finished) / static_cast<double>(work.size()));
+        });
+    return finished == work.size();
+}
+
+}  // namespace brokerscope::sim::lesson

@@ -1,4 +1,0 @@
-brokerscope_library(sim/live/snapshot
-    SOURCES broker_connection.cpp client_settings.cpp snapshot.cpp
-    DEPENDS sim/live/security sim/scenario sim/scenario/config_files sim/scenario/input core/protocol
-    LIBRARIES fmt::fmt ssl crypto)

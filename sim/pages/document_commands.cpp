@@ -1,0 +1,156 @@
+#include "sim/pages/document_commands.h"
+
+#include "sim/pages/run_files.h"
+#include "sim/screen/document/completion.h"
+#include "sim/screen/document/saved_moment.h"
+#include "sim/screen/document/settings_form.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::web {
+
+namespace {
+
+Json form_json(const SettingsForm& form) {
+    Json sections = Json::array();
+    for (const SettingSection& section : form.sections) {
+        Json fields = Json::array();
+        for (const SettingField& one : section.fields)
+            fields.push_back({{"name", one.name},
+                              {"path", one.path},
+                              {"value", one.value},
+                              {"fallback", one.fallback},
+                              {"meaning", one.meaning},
+                              {"choices", one.choices}});
+        sections.push_back({{"title", section.title},
+                            {"removal", section.removal},
+                            {"fields", std::move(fields)}});
+    }
+    return {{"sections", std::move(sections)}, {"omitted", form.omitted}};
+}
+
+Json completions_json(const std::string& before, std::string_view language) {
+    const Completions found = completions_after(before, language);
+    Json choices = Json::array();
+    for (const Completions::Choice& one : found.choices)
+        choices.push_back({{"text", one.text}, {"help", one.help}, {"fallback", one.fallback}});
+    return {{"typed", before.substr(before.size() - found.typed)}, {"choices", std::move(choices)}};
+}
+
+Json search_json(const SearchReport& report) {
+    Json rows = Json::array();
+    for (const CoverageTable::Row& row : report.table.rows) {
+        Json cells = Json::array();
+        for (const auto& [text, runs] : row.cells)
+            cells.push_back({{"text", text},
+                             {"runs", runs.runs},
+                             {"seed", runs.failed > 0 ? runs.first_failed : 0}});
+        rows.push_back({{"title", row.title}, {"cells", std::move(cells)}});
+    }
+    return {{"headline", report.headline},      {"hasFailed", report.has_failed},
+            {"isFinished", report.is_finished}, {"part", report.part},
+            {"sentences", report.sentences},    {"columns", report.table.columns},
+            {"rows", std::move(rows)},          {"note", report.table.note}};
+}
+
+}  // namespace
+
+std::optional<RunDocument> DocumentCommands::whole() const {
+    const Branch& branch = screen_.branches().current();
+    if (branch.document == nullptr) return std::nullopt;
+    return with_actions_from(*branch.document, *branch.recording);
+}
+
+std::string DocumentCommands::portable_text() const {
+    const Branch& branch = screen_.branches().current();
+    return sim::portable_text(branch.document.get(), *branch.recording);
+}
+
+std::vector<DocumentError> DocumentCommands::rerun(const RunDocument& wanted,
+                                                   const std::string& name) {
+    auto story = load(wanted, context_.say.language());
+    if (!story) return story.error();
+    const RecordingPtr made =
+        Recording::make(*std::move(story), {}, context_.working(msg("Simulating…")));
+    if (!made->complaint().empty()) return {{.message = made->complaint()}};
+    screen_.rewrite(made, wanted, name);
+    return {};
+}
+
+Reply DocumentCommands::rerun_or_refuse(const std::expected<RunDocument, std::string>& wanted,
+                                        const std::string& name) {
+    if (!wanted) return std::unexpected(without_scratch(wanted.error(), context_));
+    const std::vector<DocumentError> errors = rerun(*wanted, name);
+    if (!errors.empty()) return std::unexpected(without_scratch(errors.front().message, context_));
+    return Json::object();
+}
+
+std::optional<Reply> DocumentCommands::on_text(std::string_view name, const Json& request,
+                                               RunDocument document) {
+    if (name == "settings")
+        return form_json(
+            settings_form(document, request.value("filter", ""), context_.say.language()));
+    if (name == "set") {
+        const std::string setting = request.at("setting");
+        return rerun_or_refuse(with_setting(document, setting), setting);
+    }
+    if (name == "add") {
+        const auto part = static_cast<NewPart>(std::clamp<int>(request.at("part"), 0, 2));
+        return rerun_or_refuse(
+            with_new_part(document, part, request.value("name", ""), context_.say.language()),
+            fmt::to_string(screen_.branches().all().size()));
+    }
+    document.text = request.at("text");
+    Json errors = Json::array();
+    for (const DocumentError& error : rerun(document, "edited"))
+        errors.push_back({{"line", error.line},
+                          {"column", error.column},
+                          {"message", without_scratch(error.message, context_)}});
+    return Json{{"errors", std::move(errors)}};
+}
+
+std::optional<Reply> DocumentCommands::on_search(std::string_view name, const Json& request) {
+    if (name == "search-faults") {
+        search_.reset();
+        auto started = RunSearch::start(
+            *screen_.recording(), {request.at("guarantee"), request.value("hasAllModels", false)},
+            context_.say.language(), context_.working(msg("Listing the protocol steps…")));
+        if (!started) return std::unexpected(started.error());
+        return search_json(search_.emplace(*std::move(started)).report(context_.say.language()));
+    }
+    if (name != "search-more" && name != "search-open") return std::nullopt;
+    if (!search_) return std::unexpected(context_.say("This search has ended. Search again."));
+    if (name == "search-more") {
+        search_->advance([] { return true; });
+        return search_json(search_->report(context_.say.language()));
+    }
+    const auto text = search_->minimized(request.at("seed"), [&](std::uint64_t runs) {
+        context_.host.on_progress(-1, context_.say("Minimizing the run: {} runs so far", runs));
+        return true;
+    });
+    if (!text) return std::unexpected(text.error());
+    return rerun_or_refuse(RunDocument{.text = *text}, "minimized");
+}
+
+std::optional<Reply> DocumentCommands::command(std::string_view name, const Json& request) {
+    if (name == "complete") return completions_json(request.at("before"), context_.say.language());
+    if (name == "save" && request.at("kind") == "scenario" && !screen_.recording()->was_served()) {
+        const Recording& run = *screen_.recording();
+        const Position at = screen_.playhead().position();
+        const std::string text =
+            with_moment(portable_text(), run, at.time, at.event, screen_.viewer().layer_choices());
+        return Json{{"download", {{"name", run.scenario().id + ".yaml"}, {"text", text}}}};
+    }
+    if (name == "prolong" && !screen_.recording()->was_served()) {
+        const Position at = screen_.playhead().position();
+        const Continuation longer = continuation_of(*screen_.recording(), at.time, at.event);
+        return rerun_or_refuse(RunDocument{.text = longer.text}, "longer");
+    }
+    if (name != "settings" && name != "set" && name != "add" && name != "edit")
+        return on_search(name, request);
+    auto document = whole();
+    if (!document) return std::unexpected(context_.say("A trace cannot be edited."));
+    return on_text(name, request, *std::move(document));
+}
+
+}  // namespace brokerscope::sim::web

@@ -1,0 +1,35 @@
+#pragma once
+// What a page can do with its run's document: edit its text and its settings, and search it for
+// faults.
+
+#include "sim/pages/run_screen.h"
+#include "sim/screen/search/run_search.h"
+
+namespace brokerscope::sim::web {
+
+class DocumentCommands {
+public:
+    DocumentCommands(RunScreen& screen, const Context& context)
+        : screen_(screen), context_(context) {}
+
+    /// Nothing if `name` is another command.
+    std::optional<Reply> command(std::string_view name, const Json& request);
+
+    /// With the actions of the current branch; nothing for a trace.
+    std::optional<RunDocument> whole() const;
+    std::string portable_text() const;
+
+private:
+    std::optional<Reply> on_text(std::string_view name, const Json& request, RunDocument document);
+    std::optional<Reply> on_search(std::string_view name, const Json& request);
+    /// Makes it the current branch, and stays at the same time.
+    std::vector<DocumentError> rerun(const RunDocument& wanted, const std::string& name);
+    Reply rerun_or_refuse(const std::expected<RunDocument, std::string>& wanted,
+                          const std::string& name);
+
+    RunScreen& screen_;
+    const Context& context_;
+    std::optional<RunSearch> search_;
+};
+
+}  // namespace brokerscope::sim::web

@@ -1,0 +1,290 @@
+#include "sim/pages/lesson_page.h"
+
+#include "sim/lessons/challenge/challenge.h"
+#include "sim/lessons/model/written_text.h"
+#include "sim/lessons/play/controller.h"
+#include "sim/lessons/play/practice.h"
+#include "sim/lessons/play/steering.h"
+#include "sim/pages/lesson_json.h"
+#include "sim/pages/run_files.h"
+#include "sim/pages/run_screen.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::web {
+
+namespace {
+
+using lesson::Phase;
+using Prepared = std::shared_ptr<const lesson::PreparedLesson>;
+
+class LessonPage final : public Page, private lesson::LessonHost {
+public:
+    LessonPage(const Prepared& prepared, std::size_t step, std::string text, const Context& context,
+               Catalog& catalog)
+        : context_(context),
+          catalog_(catalog),
+          text_(std::move(text)),
+          original_(prepared),
+
+          screen_(prepared->runs.front(), context) {
+        screen_.viewer().set_rule([this](std::string_view act, std::string_view entity) {
+            return lesson::refusal_of(player(), screen_.playhead(), act, entity);
+        });
+        start(prepared, step);
+        if (context.is_slide) become_slide();
+    }
+
+    Frame frame(double seconds, scene::Size size, double bar_width) override {
+        screen_.playhead().advance(seconds);
+        controller_->on_moved();
+        if (Reel* beside = screen_.beside())
+            beside->follow(screen_.playhead(),
+                           lesson::position_beside(player(), screen_.playhead()));
+        Frame frame = screen_.frame(size, bar_width);
+        if (!chart_.bars.empty() && (!context_.is_slide || screen_.playhead().at_end())) {
+            const double scale = size.width < narrow_width ? 0.75 : 1;
+            const scene::Look look{*context_.theme,
+                                   context_.say.language(),
+                                   {size.width / scale, size.height / scale}};
+            frame.panes = {{.scale = scale, .list = scene::figure_chart(chart_, look)}};
+        }
+        frame.state.update(std::exchange(news_, Json::object()));
+        return frame;
+    }
+
+    Reply command(std::string_view name, const Json& request) override {
+        if (name == "save" && request.at("kind") == "lesson") return download();
+        const std::string entity = name == "press" ? request.at("entity") : "";
+        if (entity == "button:play" && context_.is_slide) {
+            play_slide();
+        } else if (entity == "button:play" && !player().finished()) {
+            controller_->toggle_play();
+        } else if (name == "hint") {
+            player().hint();
+            on_lesson_changed();
+        } else if (!screen_.viewer().is_aiming() && controller_->press(entity)) {
+            return Json::object();
+        } else if (auto reply = screen_.command(name, request)) {
+            if (name == "look") on_lesson_changed();
+            if (name == "moment" || (*reply && (*reply)->contains("download"))) note_revealed();
+            // From the takeaway on, the lesson does not follow the student's runs.
+            if (!player().finished()) controller_->on_run_changed();
+            controller_->on_moved();
+            return std::move(*reply);
+        } else if (const auto done = change(name, request); !done) {
+            return std::unexpected(done.error());
+        }
+        if (!error_.empty()) return std::unexpected(std::exchange(error_, {}));
+        return Json::object();
+    }
+
+    Json slide_place() override {
+        if (player().target().recording != player().own_target().recording)
+            return place_of(*screen_.recording(), {});
+        note_revealed();  // the slide plays to the result
+        Json own = place();
+        own["step"] = player().pictured_step() + 1;
+        return own;
+    }
+
+    Json place() override {
+        Json place{{"lesson", player().lesson().id}};
+        if (!text_.empty()) place["text"] = text_;
+        if (player().step() > 0 && !player().finished() && round_ == 0)
+            place["step"] = player().step() + 1;
+        return place;
+    }
+
+private:
+    /// The run leaves the lesson, so the student can watch the answer to an open question.
+    void note_revealed() {
+        if (lesson::LessonPlayer peeking = player(); round_ == 0 && !peeking.lesson().lab &&
+                                                     peeking.phase() == Phase::asking &&
+                                                     peeking.pass())
+            news_["answers"] = catalog_.note(peeking);
+    }
+
+    /// Goes to the step's result, and rewinds to where its motion starts.
+    void become_slide() {
+        if (player().phase() == Phase::asking && !player().lesson().lab) player().pass();
+        if (player().phase() == Phase::going) player().go_on();
+        controller_->update();
+        const lesson::Stop begin = player().target().begin;
+        screen_.playhead().seek({begin.event, begin.time});
+    }
+
+    void play_slide() {
+        Playhead& reel = screen_.playhead();
+        const lesson::Target target = player().target();
+        if (reel.at_end()) reel.seek({target.begin.event, target.begin.time});
+        if (reel.at_end()) reel.to_start();  // the step itself has no motion
+        if (reel.playing() || target.open) return reel.toggle();
+        reel.play_to({target.stop.event, target.stop.time}, lesson::factor_of(target.pace));
+    }
+
+    Result<void> change(std::string_view name, const Json& request) {
+        if (name == "set") return set(request.at("setting"), request.at("value"));
+        if (name == "practice" && !player().lesson().lab) return practice();
+        if (name == "next" || name == "skip")
+            if (auto ready = prepare_next_step(); !ready) return ready;
+        if (name == "next") {
+            player().go_on();
+        } else if (name == "back") {
+            player().back();
+        } else if (name == "answer") {
+            player().answer(request.at("chosen"));
+        } else if (name == "number") {
+            constexpr std::int64_t most = 1'000'000'000'000'000;
+            player().number(std::clamp<std::int64_t>(request.at("value"), -most, most));
+        } else if (name == "skip") {
+            player().leave_challenge();
+        } else if (name == "restart") {
+            player().return_to_lesson();
+        } else if (name == "impossible") {
+            controller_->claim_impossible(context_.say.language());
+            return {};
+        } else {
+            return unknown_command(name);
+        }
+        controller_->update();
+        return {};
+    }
+
+    /// Some lessons compare many long runs, so each is made only when a step needs it.
+    Result<void> prepare_next_step() {
+        const std::size_t wanted = std::min(player().step() + 2, player().lesson().steps.size());
+        if (player().prepared().steps.size() >= wanted || player().phase() == Phase::going)
+            return {};
+        const auto longer = lesson::prepare_first(wanted, player().prepared(),
+                                                  context_.working(msg("Simulating…")));
+        if (!longer) return std::unexpected(without_scratch(longer.error(), context_));
+        original_ = *longer;
+        player().extend(*longer);
+        return {};
+    }
+
+    void start(const Prepared& prepared, std::size_t step) {
+        LessonHost& host = *this;
+        controller_ = std::make_unique<lesson::LessonController>(prepared, step, host);
+        views_.reset();
+        controller_->update();
+    }
+
+    lesson::LessonPlayer& player() const { return controller_->player(); }
+
+    Result<void> set(std::size_t setting, std::size_t value) {
+        const lesson::Try* challenge = player().challenge();
+        if (player().phase() != Phase::trying || setting >= challenge->settings.size() ||
+            value >= challenge->settings[setting].values.size())
+            return std::unexpected(context_.say("This step has no such setting."));
+        const lesson::SettingChoice& choice = challenge->settings[setting];
+        std::vector<std::string> sets = player().chosen_settings();
+        // Where only one setting may change, another choice takes the first one back.
+        std::erase_if(sets, [&](const std::string& one) {
+            return challenge->acts_max == 1 || one.starts_with(choice.path + "=");
+        });
+        if (value > 0) sets.push_back(choice.path + "=" + choice.values[value]);
+        controller_->choose_settings(std::move(sets));
+        return {};
+    }
+
+    Result<void> practice() {
+        const auto prepared = lesson::practise(*original_, round_ + 1,
+                                               context_.working(msg("Preparing the lesson…")));
+        if (!prepared) return std::unexpected(prepared.error());
+        ++round_;
+        start(*prepared, 0);
+        return {};
+    }
+
+    Json download() const {
+        const lesson::Lesson& one = player().lesson();
+        return {{"download",
+                 {{"name", one.scenario + ".yaml"},
+                  {"text", text_.empty() ? lesson::text_of_file(one.path).value_or("") : text_}}}};
+    }
+
+    Playhead* playhead() override { return &screen_.playhead(); }
+
+    void show_run(const Run& run, bool forgets) override {
+        if (screen_.recording() != run || forgets) screen_.replace(run);
+    }
+
+    void add_branch(const Run& run, bool /*is_solution*/) override { show_run(run, true); }
+
+    void start_work(Work work) override {
+        std::string words = context_.say("Simulating…");
+        work([&](double part, const std::string& latest) {
+            if (!latest.empty()) words = latest;
+            context_.host.on_progress(part, words);
+            return true;
+        })();
+    }
+
+    /// Work is over before the next command. The page cancels it by restarting the engine.
+    void cancel_work() override {}
+
+    void show_error(const scenario::Text& message) override {
+        error_ = message.in(context_.say.language());
+    }
+
+    /// What the next frame says about the lesson, and what the viewer shows of it.
+    void on_lesson_changed() override {
+        const std::string& language = context_.say.language();
+        const lesson::Library& library = catalog_.library();
+        lesson::Screen screen = lesson::screen_of(player(), library.glossary, language);
+        if (const auto& views = player().lesson().views_at(player().pictured_step());
+            views != views_) {
+            views_ = views;
+            screen_.viewer().set_view(view_of(views));
+        }
+        screen_.compare_with(player().target().beside,
+                             lesson::title_of_run(player(), false, language),
+                             lesson::title_of_run(player(), true, language));
+        screen_.set_focus({screen.focus.begin(), screen.focus.end()},
+                          {screen.kept.begin(), screen.kept.end()},
+                          screen.phase == Phase::told || screen.phase == Phase::finished);
+        screen_.viewer().follow(screen.staging);
+        screen_.set_future(player().finished() ? Future::shown
+                           : screen.tries      ? Future::faults
+                                               : Future::hidden);
+        Json& json = news_["lesson"] =
+            lesson_json(screen, {*screen_.recording(), screen_.playhead().view()}, context_);
+        const lesson::Lesson* next = library.next(player().lesson().id, catalog_.progress().track);
+        if (next != nullptr) json["next"] = {{"id", next->id}, {"title", next->title.in(language)}};
+        news_["place"] = place();
+        if (const auto& lab = player().lesson().lab) json["student"] = lab->student;
+        if (round_ == 0 && !context_.is_slide) news_["answers"] = catalog_.note(player());
+        chart_ = std::move(screen.chart);
+    }
+
+    const Context& context_;
+    Catalog& catalog_;
+    std::string text_;
+    Prepared original_;
+    std::unique_ptr<lesson::LessonController> controller_;
+    RunScreen screen_;
+    std::string error_;
+    std::uint64_t round_ = 0;  // of practice; 0: the lesson itself
+    std::optional<std::vector<std::string>> views_;
+
+    scene::FigureChart chart_;
+    Json news_ = Json::object();
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Page>> open_lesson(const lesson::Lesson& lesson, const Json& place,
+                                          const Context& context, Catalog& catalog,
+                                          std::string text) {
+    const auto step = std::clamp<std::int64_t>(place.value("step", std::int64_t{1}), 1, 1000);
+    const auto prepared = lesson::prepare_first(
+        static_cast<std::size_t>(step), {.lesson = lesson::as_taken(lesson, catalog.progress())},
+        context.working(msg("Preparing the lesson…")));
+    if (!prepared) return std::unexpected(without_scratch(prepared.error(), context));
+    return std::make_unique<LessonPage>(*prepared, static_cast<std::size_t>(step - 1),
+                                        std::move(text), context, catalog);
+}
+
+}  // namespace brokerscope::sim::web

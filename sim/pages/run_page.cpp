@@ -1,0 +1,284 @@
+#include "sim/pages/run_page.h"
+
+#include "sim/pages/document_commands.h"
+#include "sim/pages/problems_json.h"
+#include "sim/pages/reports.h"
+#include "sim/scenario/load.h"
+#include "sim/screen/playback/tracks_view.h"
+#include "sim/session/stored_run.h"
+#include "sim/tell/report/report_text.h"
+
+namespace brokerscope::sim::web {
+
+namespace {
+
+class RunPage final : public Page {
+public:
+    RunPage(RecordingPtr recording, Source source, const Context& context)
+        : context_(context),
+          source_(std::move(source)),
+          screen_(std::move(recording), context),
+          document_(screen_, context) {
+        screen_.viewer().set_document(true);
+        if (!source_.text.empty())
+            screen_.branches().set_document(
+                {source_.path, source_.text, screen_.recording()->scenario().variant});
+    }
+
+    RunScreen& screen() { return screen_; }
+
+    void open_first_problem() {
+        choose(problems().list().empty() ? std::nullopt : std::optional(0U));
+    }
+
+    void open_problem(const std::string& check) {
+        for (std::size_t i = 0; i < problems().list().size(); ++i)
+            if (std::ranges::count(problems().list()[i].checks, check) > 0) return choose(i);
+    }
+
+    Frame frame(double seconds, scene::Size size, double bar_width) override {
+        Reel& playhead = screen_.playhead();
+        playhead.advance(seconds);
+        if (Reel* beside = screen_.beside())
+            beside->follow(playhead,
+                           beside->position_at(playhead.at_end() ? beside->recording().end()
+                                                                 : playhead.time()));
+        // They take height that a small window or a second stage needs.
+        constexpr double roomy = 520;
+        const bool has_tracks = !context_.is_slide && screen_.beside() == nullptr &&
+                                size.width >= narrow_width && size.height >= roomy;
+        if (has_tracks) size.height -= TracksView::height;
+        Frame frame = screen_.frame(size, bar_width);
+        if (has_tracks)
+            frame.panes.push_back({.at = {0, size.height},
+                                   .list = tracks_view_.draw(tracks(), playhead,
+                                                             {*context_.theme,
+                                                              context_.say.language(),
+                                                              {size.width, TracksView::height}})});
+        if (context_.is_slide) return frame;
+        if (const auto step = problems().step_at(playhead.position().event))
+            frame.state["step"] = *step;
+        if (std::exchange(has_changed_, false)) frame.state["run"] = description();
+        return frame;
+    }
+
+    Reply command(std::string_view name, const Json& request) override {
+        if (name == "explain")
+            return explain_run(*screen_.recording(), variants(), request, context_);
+        if (name == "look") {
+            problems_.reset();
+            tracked_.first.reset();
+        }
+        if (name == "press" && tracks_view_.press(request.at("entity").get<std::string>(),
+                                                  request.value("across", 0.5), screen_.playhead()))
+            return Json::object();
+        if (on_problems(name, request)) {
+            has_changed_ = true;
+            return Json::object();
+        }
+        const RecordingPtr before = screen_.recording();
+        std::optional<Reply> reply = document_.command(name, request);
+        if (!reply) reply = screen_.command(name, request);
+        if (name == "search-open" && screen_.recording() != before) open_first_problem();
+        if (screen_.recording() != before) screen_.compare_with(nullptr, {}, {});
+        has_changed_ |= name == "look" || screen_.recording() != before;
+        return reply.value_or(unknown_command(name));
+    }
+
+    Json place() override {
+        const Recording& run = *screen_.recording();
+        const core::Instant time = screen_.playhead().time();
+        // What real clients did is in the trace alone.
+        if (run.was_served()) return {{"file", source_.path}};
+        if (source_.text.empty() || screen_.branches().can_undo())
+            return {{"text", document_.portable_text()},
+                    {"at", time.ns},
+                    {"isChanged", screen_.branches().can_undo()}};
+        Json place{{"at", time.ns}};
+        if (source_.id.empty())
+            place["text"] = source_.text;
+        else
+            place["scenario"] = source_.id;
+        if (!run.scenario().variant.empty()) place["variant"] = run.scenario().variant;
+        return place;
+    }
+
+private:
+    const RunTracks& tracks() {
+        if (const std::pair wanted(screen_.recording(), screen_.viewer().staging().zoom);
+            tracked_ != wanted) {
+            tracked_ = wanted;
+            tracks_ = tracks_of(*wanted.first, wanted.second, context_.say.language());
+        }
+        return tracks_;
+    }
+
+    Problems& problems() {
+        const RecordingPtr& run = screen_.recording();
+        if (problems_ && problems_->recording() == run) return *problems_;
+        // A damaged trace has no verdict.
+        const bool is_whole = run->file() == nullptr || !run->file()->damage;
+        return problems_.emplace(run, is_whole ? list_problems(*run, context_.say.language())
+                                               : std::vector<ListedProblem>{});
+    }
+
+    /// False: the command is not the Problems panel's.
+    bool on_problems(std::string_view name, const Json& request) {
+        const trace::EventId now = screen_.playhead().position().event;
+        if (name == "press") {
+            const std::string entity = request.at("entity");
+            if (entity == "button:cancel" && screen_.beside() != nullptr &&
+                !screen_.viewer().is_aiming()) {
+                screen_.compare_with(nullptr, {}, {});
+                return true;
+            }
+            return !context_.is_slide && !screen_.viewer().is_aiming() &&
+                   problems().choose_by(entity, {}, now);
+        }
+        if (name == "problem") {
+            const std::size_t index = request.value("index", problems().list().size());
+            choose(index < problems().list().size() ? std::optional(index) : std::nullopt,
+                   request.value("record", ""));
+        } else if (name == "diagnose") {
+            diagnose_chosen();
+        } else if (name == "step") {
+            stage_problem();
+            screen_.playhead().seek(trace::EventId{request.at("event").get<std::uint64_t>()});
+        } else if (name == "fix") {
+            run_fix(request.value("compares", false));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    void stage_problem() {
+        screen_.viewer().restage(problems().chosen() ? problems().staging() : stage::Options{});
+        screen_.playhead().set_landmarks(problems().landmarks());
+    }
+
+    void choose(std::optional<std::size_t> problem, const std::string& record = {}) {
+        problems().choose(problem, record);
+        stage_problem();
+        if (problem) screen_.playhead().seek(problems().event());
+    }
+
+    void diagnose_chosen() {
+        const std::optional<std::size_t> chosen = problems().chosen();
+        if (!chosen || problems().diagnosis() != nullptr) return;
+        const bool is_there = screen_.playhead().position().event == problems().event();
+        const auto go_on = [&](int done) {
+            context_.host.on_progress(
+                -1, context_.say("Looking for the cause and a fix: rerun {}", done));
+            return true;
+        };
+        problems().set_diagnosis(
+            diagnose(*screen_.recording(), problems().list()[*chosen],
+                     {.variants = variants(), .record = problems().record(), .go_on = go_on}));
+        if (is_there) choose(chosen, problems().record());
+    }
+
+    void run_fix(bool compares) {
+        const Diagnosis* diagnosis = problems().diagnosis();
+        if (diagnosis == nullptr || !diagnosis->fix) return;
+        const TestedFix& fix = *diagnosis->fix;
+        const RecordingPtr fixed =
+            run_with_fix(*screen_.recording(), fix, context_.working(msg("Simulating…")));
+        const core::Instant start = problems().replay_start();
+        std::vector<core::Instant> landmarks = problems().landmarks();
+        stage_problem();
+        screen_.compare_with(compares ? fixed : nullptr, context_.say("As it is"), fix.name);
+        if (!compares) {
+            fixed_ = {fixed, fix.result};
+            const std::optional<RunDocument> whole = document_.whole();
+            screen_.rewrite(
+                fixed,
+                whole ? with_fix(*whole, fix.settings, *fixed) : RunDocument{.text = fixed->save()},
+                fix.name);
+        }
+        screen_.playhead().seek(start);
+        screen_.playhead().set_landmarks(std::move(landmarks));
+        screen_.playhead().play();
+    }
+
+    std::vector<scenario::Scenario> variants() {
+        const auto& document = screen_.branches().current().document;
+        if (document == nullptr) return {};
+        return other_variants(*document, *screen_.recording());
+    }
+
+    Json description() {
+        const Recording& run = *screen_.recording();
+        const scenario::Scenario& story = run.scenario();
+        const std::string& language = context_.say.language();
+        Json variants = Json::array();
+        if (!source_.text.empty() && !screen_.branches().can_undo())
+            for (const scenario::VariantInfo& one : story.variants)
+                variants.push_back({{"id", one.name}, {"title", one.title.in(language)}});
+        Json listed = problems_json(problems(), language);
+        if (fixed_.first == screen_.recording()) listed["applied"] = fixed_.second;
+        const auto& document = screen_.branches().current().document;
+        return {{"problems", std::move(listed)},
+                {"text", document != nullptr ? Json(document->text) : Json()},
+                {"isChanged", screen_.branches().can_undo()},
+                {"isSandbox", story.id == "sandbox"},
+                {"canRerun", !run.was_served()},
+                {"guarantee", usual_guarantee(story)},
+                {"guarantees", searched_guarantees},
+                {"isComparing", screen_.beside() != nullptr},
+                {"title", story.title.by_language.empty() ? story.id : story.title.in(language)},
+                {"summary", story.summary.in(language)},
+                {"variant", story.variant},
+                {"variants", std::move(variants)},
+                {"notice", run.notice()},
+                {"hash", fmt::format("{:016x}", run.hash())},
+                // The cluster's own checks cannot see what a crash test has found.
+                {"verdict", run.program() != nullptr ? "failed" : to_string(run.report().verdict)},
+                {"report", to_text(run.report(), language, false, false)}};
+    }
+
+    const Context& context_;
+    Source source_;
+    RunScreen screen_;
+    DocumentCommands document_;
+    std::optional<Problems> problems_;
+    std::pair<RecordingPtr, std::string> tracked_;  // the run and the zoom that `tracks_` is for
+    RunTracks tracks_;
+    TracksView tracks_view_;
+    std::pair<RecordingPtr, std::string> fixed_;  // the latest run with a fix, and its result
+    bool has_changed_ = true;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Page>> open_run(const Source& source, const Json& place,
+                                       const Context& context) {
+    const std::optional<Continuation> from = parse_continuation(source.text);
+    Source own = source;
+    if (from) own.text = from->text;
+    auto story = scenario::load(own.text, own.path, {.variant = place.value("variant", "")});
+    if (!story) return std::unexpected(message_of(story.error(), context));
+    RecordingPtr made = Recording::make(std::move(*story), {}, context.working(msg("Simulating…")));
+    if (!made->complaint().empty()) return std::unexpected(made->complaint());
+    auto page = std::make_unique<RunPage>(std::move(made), own, context);
+    if (from)
+        page->screen().viewer().resume(page->screen().playhead(), *from);
+    else if (const core::Instant at{place.value("at", std::int64_t{0})};
+             at.ns > 0 || context.is_slide)
+        page->screen().playhead().seek(at);
+    else
+        page->open_first_problem();
+    if (place.contains("check")) page->open_problem(place.at("check"));
+    return page;
+}
+
+Result<std::unique_ptr<Page>> open_trace(const std::string& path, const Context& context) {
+    auto stored = sim::open_run(path);
+    if (!stored) return std::unexpected(without_scratch(stored.error(), context));
+    auto page =
+        std::make_unique<RunPage>(Recording::of(std::move(*stored)), Source{.path = path}, context);
+    page->open_first_problem();
+    return page;
+}
+
+}  // namespace brokerscope::sim::web

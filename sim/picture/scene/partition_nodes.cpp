@@ -1,0 +1,40 @@
+#include "sim/picture/scene/partition_nodes.h"
+
+#include "sim/scenario/format/forms.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::scene {
+
+bool uses_topic(const scenario::Client& client, std::string_view topic) {
+    if (client.is_real()) return true;
+    if (client.producer &&
+        std::ranges::count(client.producer->send, topic, &scenario::Send::topic) > 0)
+        return true;
+    if (!client.consumer) return false;
+    const scenario::ConsumerSpec& spec = *client.consumer;
+    return std::ranges::count(spec.subscribe, topic) > 0 ||
+           std::ranges::count(spec.assign, topic, &core::TopicPartition::topic) > 0 ||
+           spec.process.emit == topic || spec.process.dead_letter == topic;
+}
+
+std::vector<trace::Name> nodes_of(std::string_view partition, const Moment& moment) {
+    const trace::NameTable& names = moment.view.names();
+    const std::optional<core::TopicPartition> named = scenario::parse_partition(partition);
+    if (!named) return {};
+    std::vector<trace::Name> nodes;
+    for (const ReplicaView& replica : moment.view.replicas())
+        if (replica.partition.index == named->partition &&
+            names.text(replica.partition.topic) == named->topic)
+            nodes.push_back(replica.node);
+    if (nodes.empty()) return {};
+    const auto add = [&](const std::string& node) {
+        if (const trace::Name* name = names.find(node)) nodes.push_back(*name);
+    };
+    for (const scenario::Client& client : moment.scenario.clients)
+        if (uses_topic(client, named->topic)) add(client.id);
+    for (const scenario::Controller& one : moment.scenario.cluster.controllers) add(one.id);
+    return nodes;
+}
+
+}  // namespace brokerscope::sim::scene

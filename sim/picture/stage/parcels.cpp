@@ -1,0 +1,294 @@
+// Messages in flight: records are cards, and other messages are pills. See routes.h.
+
+#include "sim/picture/scene/way.h"
+#include "sim/picture/stage/routes.h"
+
+namespace brokerscope::sim::stage {
+namespace {
+
+/// More would hide the board.
+constexpr std::size_t parcels_max = 24;
+/// Farther from its way, a message would seem to be on another.
+constexpr double aside_max = 48;
+
+/// A message with records of several partitions is several parcels.
+struct Parcel {
+    const MessageView* view = nullptr;
+    const Cargo* cargo = nullptr;
+    bool is_dropped = false;
+    bool is_dot = false;
+    Path path;
+    double length = 0;
+    double distance = 0;
+    bool is_blocked = false;  ///< its link is cut
+
+    const trace::Message& message() const { return view->message; }
+    bool is_stopped() const { return is_dropped || is_blocked; }
+    bool is_request() const { return message().kind == trace::Kind::request; }
+    bool has_records() const {
+        return cargo != nullptr && (is_request() || message().api == core::ApiKey::fetch ||
+                                    message().api == core::ApiKey::share_fetch);
+    }
+};
+
+/// Bookkeeping, which is a dot unless a fault strikes it.
+bool is_routine(const Source& source, const trace::Message& message) {
+    using enum core::ApiKey;
+    const core::ApiKey api = message.api;
+    if (api == fetch)
+        return message.kind == trace::Kind::response || !source.shows(Layer::polling) ||
+               std::ranges::count(source.cast.brokers, source.text(message.to)) == 0;
+    return message.quiet || api == api_versions || api == metadata || api == broker_heartbeat ||
+           api == heartbeat || api == find_coordinator || api == list_offsets ||
+           api == broker_registration;
+}
+
+class Parcels {
+public:
+    Parcels(Pad& pad, const Router& router, Rect area, bool has_cards)
+        : pad_(pad), source_(pad.source), router_(router), area_(area), has_cards_(has_cards) {
+        const auto& lost = source_.history.lost;
+        for (auto one = std::ranges::lower_bound(lost, source_.time - source_.linger, {},
+                                                 &History::LostMessage::time);
+             one != lost.end() && one->event <= source_.now(); ++one)
+            add(one->message, one->time, true);
+        std::vector<const MessageView*> flying;
+        for (const MessageView& message : source_.view.in_flight()) flying.push_back(&message);
+        std::ranges::sort(flying, {}, &MessageView::sent_event);
+        for (const MessageView* message : flying) add(*message, source_.time, false);
+        spread();
+    }
+
+    void draw() {
+        for (const Parcel& parcel : parcels_)
+            if (!parcel.is_dot) draw_trail(parcel);
+        for (const bool dots : {true, false})
+            for (const Parcel& parcel : parcels_)
+                if (parcel.is_dot == dots) draw(parcel);
+    }
+
+private:
+    void add(const MessageView& message, core::Instant when, bool is_dropped) {
+        const trace::Message& head = message.message;
+        const auto add_part = [&](const Cargo* cargo) {
+            const bool is_dot = !has_cards_ || (cargo == nullptr && message.held_by < 0 &&
+                                                is_routine(source_, head));
+            std::size_t& count = is_dot ? dots_ : others_;
+            const double part = count < parcels_max ? source_.progress(message, when) : -1;
+            const Path corners =
+                part < 0 ? Path{} : router_(source_.text(head.from), source_.text(head.to), cargo);
+            if (corners.empty()) return;
+            ++count;
+            Parcel parcel{&message, cargo, is_dropped, is_dot, rounded(corners)};
+            parcel.length = scene::length_of(parcel.path);
+            parcel.is_blocked =
+                source_.barriers != nullptr &&
+                source_.barriers->between(source_.text(head.from), source_.text(head.to)) ==
+                    scene::Barrier::cut;
+            // It starts and ends next to its nodes, and not on them.
+            const double margin = std::min(is_dot                 ? 5.0
+                                           : parcel.has_records() ? 18.0
+                                                                  : 28.0,
+                                           parcel.length / 2);
+            parcel.distance = margin + (parcel.length - 2 * margin) *
+                                           (is_dropped ? std::clamp(part, 0.2, 0.8) : part);
+            parcels_.push_back(std::move(parcel));
+        };
+        if (const auto all = source_.history.cargo.find(head.message);
+            all != source_.history.cargo.end()) {
+            for (const Cargo& cargo : all->second) add_part(&cargo);
+            return;
+        }
+        // The response to a commit matters only if it does not arrive.
+        const bool is_commit = head.api == core::ApiKey::offset_commit &&
+                               (head.kind == trace::Kind::request || is_dropped);
+        const bool is_poll = head.api == core::ApiKey::fetch && !is_routine(source_, head);
+        if (is_commit || is_poll || pad_.shows(Layer::requests)) add_part(nullptr);
+    }
+
+    /// Those on the same way follow each other.
+    void spread() {
+        std::map<std::pair<trace::Name, trace::Name>, std::vector<Parcel*>> ways;
+        for (Parcel& parcel : parcels_)
+            if (!parcel.is_dot)
+                ways[{parcel.message().from, parcel.message().to}].push_back(&parcel);
+        for (const auto& [ends, same] : ways) {
+            auto behind = static_cast<double>(same.size() - 1);
+            const double gap =
+                std::clamp((same.front()->length - 32) / std::max(behind, 1.0), 4.0, 34.0);
+            double ahead = 1e9;
+            for (Parcel* parcel : same) {
+                ahead = parcel->distance =
+                    std::min(std::max(parcel->distance, 16 + behind * gap), ahead - gap);
+                --behind;
+            }
+        }
+    }
+
+    Colour color_of(const Parcel& parcel) const {
+        if (parcel.is_stopped() || (parcel.is_dot && parcel.cargo == nullptr))
+            return pad_.theme.edge;
+        return parcel.has_records() ? pad_.theme.leader : pad_.theme.ink;
+    }
+
+    void draw_trail(const Parcel& parcel) {
+        const double width = parcel.has_records() ? 2.5 : 1.5;
+        pad_.sketch.polyline(scene::piece(parcel.path, 0, parcel.distance),
+                             {color_of(parcel), width});
+        if (!parcel.is_stopped() && parcel.distance < parcel.length)
+            pad_.sketch.polyline(scene::piece(parcel.path, parcel.distance, parcel.length),
+                                 {color_of(parcel), width, scene::Dash::dotted});
+    }
+
+    std::string api_of(const trace::Message& message) const {
+        const auto is_service = [&](trace::Name node) {
+            return source_.scenario.service(source_.text(node)) != nullptr;
+        };
+        return is_service(message.from) || is_service(message.to)
+                   ? pad_.say("Call")
+                   : std::string(core::to_string(message.api));
+    }
+
+    std::string words_of(const Parcel& parcel) const {
+        if (const Cargo* cargo = parcel.cargo) {
+            const std::string first =
+                source_.label(cargo->records.front()) + (cargo->count > 1 ? "+" : "");
+            return parcel.has_records() ? first
+                   : cargo->error == core::ErrorCode::none
+                       ? "ack " + first
+                       : std::string(core::to_string(cargo->error));
+        }
+        if (parcel.message().api == core::ApiKey::offset_commit && parcel.is_request())
+            return pad_.say("commit");
+        return parcel.is_request() ? api_of(parcel.message()) : pad_.say("response");
+    }
+
+    void begin(const Parcel& parcel, Rect rect) {
+        const trace::Message& head = parcel.message();
+        if (source_.is_live) return;
+        if (const auto known = entities_.find(head.message); known != entities_.end())
+            return pad_.sketch.belong(known->second);
+        std::string name = pad_.say(parcel.is_request() ? msg("{} request from {} to {}")
+                                                        : msg("{} response from {} to {}"),
+                                    api_of(head), source_.text(head.from), source_.text(head.to));
+        std::string state = parcel.is_dropped           ? pad_.say("lost here")
+                            : parcel.view->held_by >= 0 ? pad_.say("held")
+                                                        : pad_.say("in flight");
+        if (const Cargo* cargo = parcel.cargo) {
+            name += fmt::format(" ({})", words_of(parcel));
+            state += pad_.say(", records: {}", cargo->count);
+            if (cargo->attempt > 1) state += pad_.say(", try {}", cargo->attempt);
+        }
+        entities_[head.message] =
+            pad_.sketch.begin(EntityKind::message, fmt::format("message:{}", head.message.value),
+                              rect, std::move(name), std::move(state));
+    }
+
+    Rect around(Point at, Size size) const {
+        return {std::max(area_.x, std::min(at.x - size.width / 2, area_.right() - size.width)),
+                at.y - size.height / 2, size.width, size.height};
+    }
+
+    /// A record leaves from its card on the sender, and becomes its card on the receiver.
+    scene::Sprite sprite_of(const Parcel& parcel, Rect rect) const {
+        const trace::Message& head = parcel.message();
+        const Cargo* cargo = parcel.cargo;
+        scene::Sprite sprite{
+            scene::Sprite::Kind::message,
+            sprite_id("message", head.message.value,
+                      cargo != nullptr ? source_.text(cargo->partition) : std::string()),
+            rect};
+        if (!parcel.has_records()) return sprite;
+        sprite.origins = {pad_.record_at(source_.text(head.from), cargo->records.front())};
+        if (parcel.is_stopped()) return sprite;
+        const std::string to = source_.text(head.to);
+        for (const RecordId record : cargo->records)
+            sprite.offers.push_back(pad_.record_at(to, record));
+        if (cargo->count > std::ssize(cargo->records))
+            sprite.offers.push_back(pad_.record_at(to, std::nullopt));
+        return sprite;
+    }
+
+    void draw_dot(const Parcel& parcel, Point at) {
+        const Rect rect = Rect{at.x, at.y, 0, 0}.inset(-6);
+        const scene::SpriteScope moving(pad_.sketch, sprite_of(parcel, rect));
+        begin(parcel, rect);
+        const bool is_filled = parcel.is_request() || parcel.cargo != nullptr;
+        pad_.sketch.circle(at, 3.5, {is_filled ? color_of(parcel) : pad_.theme.ground},
+                           {color_of(parcel), 1.2});
+        pad_.sketch.end();
+    }
+
+    /// It steps aside for names, badges and other messages. Where it cannot, it is a dot.
+    void draw(const Parcel& parcel) {
+        const Point at = scene::walk(parcel.path, parcel.distance).at;
+        if (parcel.is_dot) return draw_dot(parcel, at);
+        const scene::Theme& theme = pad_.theme;
+        std::string words = words_of(parcel);
+        // A wide card would hide the next one.
+        if (parcel.has_records() && (words.size() > 4 || pad_.shows(Layer::batches)))
+            words = fmt::format("×{}", parcel.cargo->count);
+        const std::optional<Rect> place = pad_.free_place(
+            around(at, parcel.has_records()
+                           ? Size{std::max(28.0, text_width(words, pad_.bold(14)) + 6), 32}
+                           : Size{pad_.pill_width(words), 24}),
+            aside_max);
+        if (!place) return draw_dot(parcel, at);
+        const Rect rect = *place;
+        const scene::SpriteScope moving(pad_.sketch, sprite_of(parcel, rect));
+        begin(parcel, rect);
+        if (parcel.has_records()) {
+            if (pad_.shows(Layer::batches)) pad_.sketch.box(rect.inset(-4), 4, {theme.out_of_sync});
+            scene::CardStyle style =
+                parcel.is_stopped() ? scene::idle_card(theme) : scene::leader_card(theme);
+            if (!parcel.is_stopped()) style.edge = {theme.panel, 1};
+            scene::draw_card(pad_.sketch, rect, words, style);
+            pad_.uncovered.push_back(rect);
+        } else {
+            const bool is_ack = parcel.cargo != nullptr &&
+                                parcel.cargo->error == core::ErrorCode::none &&
+                                !parcel.is_stopped();
+            pad_.pill(rect, words, theme.panel, {is_ack ? theme.good : color_of(parcel), 1.6});
+        }
+        draw_tag(parcel, rect);
+        pad_.sketch.end();
+    }
+
+    /// Once for each way, because its parcels are close together.
+    void draw_tag(const Parcel& parcel, Rect rect) {
+        std::string tag;
+        if (parcel.has_records() && parcel.cargo->attempt > 1) tag = pad_.say("retry");
+        if (parcel.view->held_by >= 0) tag = pad_.say("held");
+        if (parcel.is_blocked) tag = pad_.say("blocked");
+        if (parcel.is_dropped) tag = pad_.say("dropped");
+        const std::pair way(parcel.message().from, parcel.message().to);
+        if (tag.empty() || tagged_.contains(way)) return;
+        const auto place = pad_.free_place(
+            around({rect.centre().x, rect.bottom() + 10}, {pad_.pill_width(tag) - 4, 19}),
+            aside_max + 12);
+        if (!place) return;
+        tagged_.insert(way);
+        const scene::SpriteScope moving(
+            pad_.sketch, {scene::Sprite::Kind::message, sprite_id("tag"), *place}, true);
+        pad_.pill(*place, tag, pad_.theme.ink);
+    }
+
+    Pad& pad_;
+    const Source& source_;
+    const Router& router_;
+    Rect area_;
+    bool has_cards_;
+    std::vector<Parcel> parcels_;
+    std::size_t dots_ = 0;
+    std::size_t others_ = 0;
+    std::map<trace::MessageId, scene::EntityIndex> entities_;
+    std::set<std::pair<trace::Name, trace::Name>> tagged_;
+};
+
+}  // namespace
+
+void draw_parcels(Pad& pad, const Router& router, Rect area, bool has_cards) {
+    Parcels(pad, router, area, has_cards).draw();
+}
+
+}  // namespace brokerscope::sim::stage

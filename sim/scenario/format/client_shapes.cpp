@@ -1,0 +1,330 @@
+// The clients: what they send, and how they process what they read.
+
+#include "sim/scenario/format/shape.h"
+
+#include <algorithm>
+#include <array>
+
+namespace brokerscope::sim::scenario {
+namespace {
+
+const Shape template_shape{.what = "a string", .scalar = Form::text_with_n};
+const Shape value_shape{
+    .what = "a string or null", .scalar = Form::text_with_n, .may_be_null = true};
+const Shape expression_shape{.what = "an expression", .scalar = Form::expression};
+
+const Shape compress_shape{
+    .what = "a compression ratio", .scalar = Form::integer, .least = 1, .most = 1'000};
+const Shape partition_number_shape{
+    .what = "a partition number", .scalar = Form::integer, .least = 0, .most = INT32_MAX};
+const Shape record_count_shape{
+    .what = "a number of records", .scalar = Form::integer, .least = 1, .most = 1'000'000'000};
+const Shape calls_shape{.what = "a service, or a list of them",
+                        .scalar = Form::id,
+                        .item = &id_shape,
+                        .items_least = 1,
+                        .items_most = 100};
+const Shape aborts_shape{.what = "a transaction number, or a list of them",
+                         .scalar = Form::integer,
+                         .least = 1,
+                         .item = &count_shape,
+                         .items_most = 1'000};
+constexpr std::string_view ending_words[] = {"commit", "abort", "never", "next"};
+const Shape ending_shape{.what = "the end of a transaction", .words = ending_words};
+constexpr Key transaction_keys[] = {
+    {"records", &record_count_shape, {}, "records in each transaction; default: the whole entry"},
+    {"abort", &aborts_shape, {}, "the transactions that the application aborts, counted from 1"},
+    {"end", &ending_shape, "commit",
+     "after the last record: commit, abort, never, or next to continue with the next entry"},
+};
+const Shape transaction_shape{
+    .what = "transactions", .words = ending_words, .keys = transaction_keys, .word_key = "end"};
+constexpr Key send_keys[] = {
+    {"topic", &topic_name_shape, {}, "the topic to produce to"},
+    {"calls", &calls_shape, {}, "services to call, in order, instead of producing to a topic"},
+    {"parallel", &boolean_shape, "false", "call all the services in parallel"},
+    {"partition",
+     &partition_number_shape,
+     {},
+     "the partition to produce to, regardless of the key"},
+    {"count", &record_count_shape, {}, "number of records"},
+    {"every", &duration_shape, {}, "interval between records; by default all are sent immediately"},
+    {"rate", &rate_shape, {}, "records per second, as an alternative to every"},
+    {"start", &instant_shape, {}, "time of the first record; default 0s"},
+    {"from", &instant_shape, {}, "an alias for start"},
+    {"to", &instant_shape, {}, "end time; no record is sent at or after it"},
+    {"key",
+     &template_shape,
+     {},
+     "key template; {n} is the record number, from 1, and {{ is a literal brace"},
+    {"value", &value_shape, {}, "value template, like key, or JSON; null sends a tombstone"},
+    {"timestamp",
+     &words_shape,
+     {},
+     "milliseconds since 1970, which may use n, or a time such as now - 7d; default: now"},
+    {"size", &size_shape, {}, "size of random values, generated from the seed"},
+    {"ratio", &compress_shape, {}, "compression ratio of the random values"},
+    {"number",
+     &expression_shape,
+     {},
+     "an expression for the record's position in the business order across all clients"},
+    {"wait", &boolean_shape, "false",
+     "wait for the result of each send before sending the next record"},
+    {"transaction", &transaction_shape, {}, "how a transactional producer commits these records"},
+};
+constexpr auto send_more_keys = [] {
+    std::array<Key, std::size(send_keys) + 1> keys{};
+    keys.front() = {"client", &id_shape, {}, "the client that sends the records", true};
+    std::ranges::copy(send_keys, keys.begin() + 1);
+    return keys;
+}();
+const Shape send_entry_shape{.what = "a send entry", .keys = send_keys};
+const Shape send_shape{.what = "a send entry, or a list of them",
+                       .item = &send_entry_shape,
+                       .items_least = 1,
+                       .items_most = 1'000,
+                       .keys = send_keys};
+
+const Shape script_end_shape{.what = "the end of a transaction",
+                             .words = std::span(ending_words).first(3)};
+constexpr Key scripted_keys[] = {
+    {"send", &send_shape, {}, "the records of the transaction, entry after entry", true},
+    {"end", &script_end_shape, "commit", "commit, abort, or never to leave it open"},
+    {"at", &instant_shape, {}, "when it begins; default: after the previous one"},
+};
+const Shape scripted_shape{.what = "a transaction", .keys = scripted_keys};
+const Shape script_shape{.what = "a list of transactions",
+                         .item = &scripted_shape,
+                         .items_least = 1,
+                         .items_most = 1'000};
+
+constexpr Key takes_keys[] = {
+    {"record", &record_shape, {}, "the record that this entry applies to; default: all records"},
+    {"is", &latency_shape, {}, "the processing time", true},
+};
+const Shape takes_entry_shape{
+    .what = "a processing time", .scalar = Form::latency, .keys = takes_keys};
+const Shape takes_shape{.what = "a processing time, or a list of them",
+                        .scalar = Form::latency,
+                        .item = &takes_entry_shape,
+                        .items_least = 1,
+                        .items_most = 1'000};
+const Shape thread_count_shape{
+    .what = "a number of threads", .scalar = Form::integer, .least = 1, .most = 1'000};
+constexpr std::string_view by_words[] = {"record", "key", "partition"};
+const Shape by_shape{.what = "the assignment of records to threads", .words = by_words};
+constexpr Key threads_keys[] = {
+    {"count", &thread_count_shape, "1", "number of worker threads"},
+    {"by", &by_shape, "record",
+     "record: any thread takes any record; key or partition: one thread per key or partition"},
+};
+const Shape threads_shape{.what = "threads",
+                          .scalar = Form::integer,
+                          .least = 1,
+                          .most = 1'000,
+                          .keys = threads_keys,
+                          .word_key = "count"};
+constexpr Key fails_keys[] = {
+    {"record", &record_shape, {}, "the record that fails to process", true},
+    {"until", &instant_shape, {}, "the time from which processing succeeds; default: never"},
+};
+const Shape fails_entry_shape{.what = "a failure", .keys = fails_keys};
+const Shape fails_shape{.what = "a list of failures", .item = &fails_entry_shape};
+constexpr std::string_view on_error_words[] = {"retry", "skip",    "park-key",
+                                               "stop",  "release", "reject"};
+constexpr Key dead_letter_keys[] = {
+    {"dead-letter", &topic_name_shape, {}, "the dead-letter topic for records that fail", true},
+};
+const Shape on_error_shape{
+    .what = "the error policy", .words = on_error_words, .keys = dead_letter_keys};
+constexpr std::string_view on_revoke_words[] = {"commit", "nothing"};
+const Shape on_revoke_shape{.what = "the action on partition revocation", .words = on_revoke_words};
+constexpr std::string_view when_words[] = {"after",          "before", "stored", "with-output",
+                                           "in-transaction", "auto",   "never"};
+const Shape when_shape{.what = "the commit mode", .words = when_words};
+constexpr std::string_view every_words[] = {"poll", "record"};
+const Shape every_shape{.what = "the commit frequency",
+                        .scalar = Form::integer,
+                        .words = every_words,
+                        .least = 1,
+                        .most = 1'000'000};
+constexpr std::string_view offset_words[] = {"next", "last"};
+const Shape offset_shape{.what = "the offset to commit", .words = offset_words};
+constexpr std::string_view upto_words[] = {"contiguous", "highest"};
+const Shape upto_shape{.what = "the commit range", .words = upto_words};
+constexpr std::string_view on_refusal_words[] = {"ignore", "retry", "stop"};
+const Shape on_refusal_shape{.what = "the policy for rejected commits", .words = on_refusal_words};
+constexpr Key commit_keys[] = {
+    {"when", &when_shape, "after", "when offsets are committed"},
+    {"every", &every_shape, "poll",
+     "commit once per poll, after each record, or after this number of records"},
+    {"async", &boolean_shape, "false", "commit asynchronously, without waiting for the response"},
+    {"offset", &offset_shape, "next",
+     "next: the next offset to read; last: the last processed offset (an off-by-one bug)"},
+    {"upto", &upto_shape, "contiguous",
+     "contiguous: up to the first unfinished record; highest: past unfinished records"},
+    {"rescan", &boolean_shape, "false",
+     "with when: stored, process stored but unfinished records after a restart"},
+    {"epoch", &boolean_shape, "false",
+     "commit each offset with its leader epoch, so that a restart detects a truncation (KIP-320)"},
+    {"on.refusal", &on_refusal_shape, "ignore", "what the application does when a commit fails"},
+};
+const Shape commit_shape{
+    .what = "a commit", .words = when_words, .keys = commit_keys, .word_key = "when"};
+constexpr std::string_view inbox_words[] = {"none", "check-first", "insert-first"};
+const Shape inbox_shape{.what = "an inbox", .words = inbox_words};
+constexpr std::string_view unique_words[] = {"id"};
+const Shape unique_shape{.what = "the inbox's unique key", .words = unique_words};
+constexpr Key sink_keys[] = {
+    {"sqlite", &id_shape, {}, "the SQLite table that side effects are written to", true},
+    {"inbox", &inbox_shape, "none", "how duplicate records are detected"},
+    {"unique", &unique_shape, "id", "the inbox's unique key: the record's business ID"},
+    {"ttl", &duration_shape, {}, "time after which inbox entries expire"},
+};
+const Shape sink_shape{.what = "a sink", .keys = sink_keys};
+constexpr std::string_view on_abort_words[] = {"rewind", "continue"};
+const Shape on_abort_shape{.what = "the action after an abort", .words = on_abort_words};
+constexpr Key process_keys[] = {
+    {"takes", &takes_shape, "0s",
+     "processing time per record; in a list, the first matching entry applies"},
+    {"threads",
+     &threads_shape,
+     {},
+     "the number of worker threads, and how records are assigned to them"},
+    {"fails", &fails_shape, {}, "records that fail to process"},
+    {"on.error", &on_error_shape, "retry",
+     "what to do when processing fails: retry, skip, {dead-letter: TOPIC}, park-key or stop; a "
+     "share consumer can also release or reject"},
+    {"renew",
+     &duration_shape,
+     {},
+     "how often a share consumer renews the locks of unfinished records"},
+    {"hands.over", &boolean_shape, "false",
+     "hand records to the worker threads and keep polling while they work"},
+    {"on.revoke", &on_revoke_shape, "commit",
+     "what to do when partitions are revoked: commit finished work, or nothing"},
+    {"effect",
+     &id_shape,
+     {},
+     "the name of a side effect that is counted per record, such as charge"},
+    {"emit", &topic_name_shape, {}, "the topic that gets one record for each processed record"},
+    {"commit", &commit_shape, {}, "when and how offsets are committed"},
+    {"abort", &aborts_shape, {}, "the transactions that the application aborts, counted from 1"},
+    {"on.abort", &on_abort_shape, "rewind",
+     "after an abort: rewind to the transaction's first record, or continue after its last"},
+    {"sink", &sink_shape, {}, "the database that side effects are written to"},
+};
+const Shape process_shape{.what = "the processing settings", .keys = process_keys};
+
+constexpr std::string_view profile_words[] = {
+    "java-4.1", "java", "java-3.0", "librdkafka-2.0", "librdkafka-1.8", "sarama", "outside"};
+const Shape profile_shape{.what = "a client profile", .words = profile_words};
+constexpr std::string_view on_failure_words[] = {"alarm", "ignore", "stop", "resend"};
+const Shape on_failure_shape{.what = "the policy for failed sends", .words = on_failure_words};
+constexpr std::string_view on_restart_words[] = {"next", "resend", "again"};
+const Shape on_restart_shape{.what = "the restart policy", .words = on_restart_words};
+const Shape producer_shape{
+    .what = "producer settings", .keys = include_keys, .names = Names::producer_settings};
+const Shape consumer_shape{
+    .what = "consumer settings", .keys = include_keys, .names = Names::consumer_settings};
+const Shape assign_shape{.what = "a list of partitions",
+                         .scalar = Form::partition,
+                         .item = &partition_shape,
+                         .items_least = 1,
+                         .items_most = 1'000};
+const Shape subscribe_shape{.what = "a topic, or a list of them",
+                            .scalar = Form::name,
+                            .item = &topic_name_shape,
+                            .items_least = 1,
+                            .items_most = 1'000};
+constexpr std::string_view seek_words[] = {"beginning", "end"};
+const Shape seek_shape{
+    .what = "beginning, end or a time", .scalar = Form::duration, .words = seek_words};
+constexpr std::string_view write_order_words[] = {"database-first", "queue-first", "outbox"};
+const Shape write_shape{.what = "the write order", .words = write_order_words};
+const Shape rollback_shape{.what = "a list of records", .item = &record_shape};
+constexpr Key database_keys[] = {
+    {"write", &write_shape, "database-first",
+     "the order of the database write and the send: database-first, queue-first or outbox"},
+    {"rollback", &rollback_shape, {}, "records whose database transaction is rolled back"},
+    {"relay.every", &duration_shape, "100ms",
+     "with outbox, how often the relay polls for unsent records"},
+};
+const Shape table_shape{.what = "a database table", .keys = database_keys};
+const Shape database_shape{
+    .what = "a map of topics", .own_names = Form::name, .value = &table_shape};
+const Shape instances_shape{
+    .what = "a number of instances", .scalar = Form::integer, .least = 0, .most = 100};
+constexpr std::string_view no_quota[] = {"none"};
+const Shape byte_rate_shape{.what = "a byte rate", .scalar = Form::bandwidth, .words = no_quota};
+const Shape percentage_shape{.what = "a percentage, without the % sign",
+                             .scalar = Form::integer,
+                             .words = no_quota,
+                             .least = 1,
+                             .most = 100'000};
+constexpr Key quota_keys[] = {
+    {"producer.byte.rate",
+     &byte_rate_shape,
+     {},
+     "bytes per second that the client may produce to each broker"},
+    {"consumer.byte.rate",
+     &byte_rate_shape,
+     {},
+     "bytes per second that the client may fetch from each broker"},
+    {"request.percentage",
+     &percentage_shape,
+     {},
+     "percentage of one broker thread's time that the client's requests may use"},
+};
+const Shape quota_shape{.what = "a quota", .keys = quota_keys};
+constexpr auto set_quota_keys = [] {
+    std::array<Key, std::size(quota_keys) + 1> keys{};
+    keys.front() = {"client",
+                    &id_shape,
+                    {},
+                    "the client; if omitted, sets the default quota for clients without their own"};
+    std::ranges::copy(quota_keys, keys.begin() + 1);
+    return keys;
+}();
+constexpr Key client_keys[] = {
+    {"profile", &profile_shape, "java-4.1", "the client library whose defaults and behavior apply"},
+    {"instances", &instances_shape, "1",
+     "number of instances; several are named NAME-1, NAME-2 and so on"},
+    {"start", &duration_shape, "0s", "when the client's process starts"},
+    {"rack", &id_shape, {}, "the rack or site with which the client fails"},
+    {"restart.after",
+     &duration_shape,
+     {},
+     "restarts the application this long after it stops with an error, at most five times"},
+    {"quota", &quota_shape, {}, "the client's quota on each broker"},
+    {"producer", &producer_shape, {}, "producer settings, by their Kafka names"},
+    {"send", &send_shape, {}, "the records that the client produces"},
+    {"on.failure", &on_failure_shape, "alarm",
+     "what the application does when a send fails after the last retry"},
+    {"on.restart", &on_restart_shape, "next", "what the application sends after a restart"},
+    {"close.timeout",
+     &duration_shape,
+     {},
+     "how long the producer waits for outstanding responses when it closes"},
+    {"consumer", &consumer_shape, {}, "consumer settings, by their Kafka names"},
+    {"share-consumer", &consumer_shape, {}, "the same for a member of a share group (Kafka 4.2)"},
+    {"assign", &assign_shape, {}, "the partitions to consume, assigned manually"},
+    {"seek", &seek_shape, {}, "where to start consuming, regardless of committed offsets"},
+    {"process", &process_shape, {}, "how the application processes consumed records"},
+    {"subscribe", &subscribe_shape, {}, "the topics to consume as a member of a consumer group"},
+    {"database",
+     &database_shape,
+     {},
+     "database rows that the application writes along with its records"},
+    {"transactions", &script_shape, {}, "transactions, one after the other, instead of send"},
+};
+const Shape client_shape{.what = "a client", .keys = client_keys};
+
+}  // namespace
+
+const Shape send_more_shape{.what = "records to send", .keys = send_more_keys};
+const Shape set_quota_shape{.what = "a client and its quota", .keys = set_quota_keys};
+const Shape client_list_shape{
+    .what = "a map of clients", .own_names = Form::id, .value = &client_shape};
+
+}  // namespace brokerscope::sim::scenario

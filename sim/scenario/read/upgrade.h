@@ -1,0 +1,22 @@
+#pragma once
+// Scenario text of earlier releases, rewritten so that it says today what it meant then. Nothing
+// else knows those releases' defaults, and the simulator has only today's behavior.
+
+#include "sim/scenario/settings/settings.h"
+#include "sim/scenario/yaml/document.h"
+
+#include <cstdint>
+
+namespace brokerscope::sim::scenario {
+
+/// Writes the old defaults into `document` as explicit settings. `release` is the minor version of
+/// the release that stored it, or 0 if that is unknown. The text's own `behavior.level`, which
+/// release 0.4.0 wrote, takes precedence. Pre: it is one variant, with all its changes applied.
+void upgrade_scenario(Node& document, std::int64_t release);
+
+/// Up to release 0.3.0, `show` printed a replication factor of 3 for the internal topics of a
+/// cluster with fewer brokers, although it ran with a lower one. Whether `config` has exactly the
+/// keys that one of those releases printed.
+bool is_output_of_an_earlier_show(const Settings& config);
+
+}  // namespace brokerscope::sim::scenario

@@ -1,0 +1,5 @@
+brokerscope_library(sim/screen/document
+    SOURCES branches.cpp completion.cpp continuation.cpp run_document.cpp setting_meanings.cpp
+            settings_form.cpp text_edits.cpp
+    DEPENDS core/base core/config sim/explain/rerun sim/scenario sim/session
+    LIBRARIES fmt::fmt)

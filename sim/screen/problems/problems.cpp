@@ -1,0 +1,255 @@
+#include "sim/screen/problems/problems.h"
+
+#include "core/base/assert.h"
+#include "sim/judge/view/records/program_account.h"
+#include "sim/picture/scene/sentences/harm_words.h"
+#include "sim/scenario/format/forms.h"
+#include "sim/screen/problems/problem_words.h"
+#include "sim/tell/report/account_text.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <ranges>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// The names under which `explain` knows a harm.
+std::vector<std::string_view> problem_names(const Harm& harm) {
+    switch (harm.kind) {
+        case Harm::Kind::lost: return {"lost-acked", "lost", "txn-lost"};
+        case Harm::Kind::skipped: return {"lost-effect", "lost-delivery", "skipped"};
+        case Harm::Kind::written_twice: return {"dup-log"};
+        case Harm::Kind::processed_twice: return {"dup-effect", "repeated"};
+        case Harm::Kind::written_late: return {"order-log"};
+        case Harm::Kind::processed_late:
+            return {"order-key", "order-global", "late-records", "split-keys"};
+        case Harm::Kind::bypassed: return {"skipped"};
+        case Harm::Kind::removed: return {"unread"};
+        case Harm::Kind::failed: return {"failed"};
+        case Harm::Kind::dropped: return {"lost-unheard", "dropped"};
+        case Harm::Kind::withdrawn: return {"withdrawn", "aborted-read", "ghost-effect"};
+        case Harm::Kind::outdated: return {"stale-keys"};
+        case Harm::Kind::finding: break;
+    }
+    return {check_name(harm.check)};
+}
+
+/// With `may_follow`, also if it only follows from the problem.
+bool belongs(const Harm& harm, const ListedProblem& problem, bool may_follow) {
+    const std::vector<std::string_view> names = problem_names(harm);
+    const std::span checks(problem.checks);
+    return std::ranges::any_of(may_follow ? checks : checks.first(1), [&](const std::string& one) {
+        return std::ranges::count(names, one) > 0;
+    });
+}
+
+bool is_counted_as(const Harm& harm, std::string_view count) {
+    if (count == "lost") return harm.is_loss();
+    if (count == "duplicated") return harm.is_duplicate();
+    if (count == "out-of-order") return harm.is_reordering();
+    if (count == "failed")
+        return harm.kind == Harm::Kind::failed || harm.kind == Harm::Kind::dropped;
+    if (count == "removed") return harm.kind == Harm::Kind::removed;
+    if (count == "skipped") return harm.kind == Harm::Kind::bypassed;
+    return !harm.is_on_a_card() && harm.kind != Harm::Kind::failed &&
+           count == scene::harm_id(harm.kind, harm.check);
+}
+
+/// Of `mark:lost:shop/3:orders/0@broker-1` or `mark:record:shop/3@billing`; else empty.
+std::string record_named_by(std::string_view entity) {
+    for (const std::string_view kind : {"mark:lost:", "mark:record:"})
+        if (entity.starts_with(kind)) {
+            entity.remove_prefix(kind.size());
+            return std::string(entity.substr(0, entity.find_first_of(":@#", entity.find('/'))));
+        }
+    return {};
+}
+
+}  // namespace
+
+Problems::Problems(std::shared_ptr<const Recording> recording, std::vector<ListedProblem> list)
+    : recording_(std::move(recording)), list_(std::move(list)) {
+    ASSERT(recording_ != nullptr);
+}
+
+std::vector<std::string> Problems::account(std::string_view language) const {
+    constexpr std::size_t lines_max = 12;
+    const Report& report = recording_->report();
+    return account_lines(report.account, report.effects, language, lines_max);
+}
+
+void Problems::choose(std::optional<std::size_t> problem, std::string record) {
+    ASSERT(!problem || *problem < list_.size());
+    const bool is_told = problem == chosen_ && diagnosis_ &&
+                         (record == record_ || std::ranges::count(diagnosis_->records, record) > 0);
+    if (!is_told) diagnosis_.reset();
+    chosen_ = problem;
+    record_ = std::move(record);
+    asked_records_.assign(record_.empty() ? 0 : 1, record_);
+}
+
+bool Problems::choose_by(std::string_view entity, std::string record, trace::EventId now) {
+    constexpr std::string_view prefix = "button:score:";
+    const bool is_count = entity.starts_with(prefix) || entity == "mark:score";
+    // The score of a tested program counts its own results, which are the first problem.
+    if (is_count && chosen_ == 0 && recording_->program() != nullptr) {
+        choose(0);
+        return true;
+    }
+    if (record.empty()) record = record_named_by(entity);
+    const std::optional<RecordId> id = parse_record(record, recording_->names());
+    if (!is_count && !id) return false;
+    for (const Harm& harm : recording_->harms()) {
+        const bool fits = entity.starts_with(prefix)
+                              ? is_counted_as(harm, entity.substr(prefix.size()))
+                              : is_count || harm.record == id;
+        const std::optional<std::size_t> found =
+            fits && harm.holds_at(now) ? problem_of(harm) : std::nullopt;
+        if (!found) continue;
+        choose(found, is_count ? "" : record);
+        return true;
+    }
+    // The account says where any other number comes from.
+    if (is_count) choose(std::nullopt);
+    return is_count;
+}
+
+void Problems::set_diagnosis(Diagnosis diagnosis) {
+    ASSERT(chosen_.has_value());
+    // It is no reason to hide a stall or a failed expectation.
+    const auto follows = [&](const ListedProblem& one) {
+        return chosen_ == 0 && one.count > 0 &&
+               std::ranges::count(diagnosis.consequences, one.question.position) > 0;
+    };
+    for (auto next = list_.begin() + 1; next != list_.end();) {
+        if (!follows(*next)) {
+            ++next;
+            continue;
+        }
+        std::ranges::copy(next->checks, std::back_inserter(list_.front().checks));
+        next = list_.erase(next);
+    }
+    diagnosis_ = std::move(diagnosis);
+}
+
+const ListedProblem& Problems::problem() const {
+    ASSERT(chosen_.has_value());
+    return list_.at(chosen_.value_or(0));
+}
+
+std::optional<std::size_t> Problems::problem_of(const Harm& harm) const {
+    for (const bool may_follow : {false, true})
+        for (std::size_t i = 0; i < list_.size(); ++i)
+            if (belongs(harm, list_[i], may_follow)) return i;
+    return std::nullopt;
+}
+
+std::string Problems::headline() const {
+    const std::string& text = diagnosis_ ? diagnosis_->headline : problem().example;
+    if (problem().question.check == "vacuous") return diagnosis_ ? "" : text;
+    return text == title_of(problem()) ? "" : text;
+}
+
+std::vector<std::string> Problems::harmed_records() const {
+    constexpr std::size_t count = 6;
+    std::vector<std::string> records;
+    for (const Harm& harm : recording_->harms()) {
+        if (records.size() == count) break;
+        if (!harm.lasts() || harm.record.number.value == 0 || !belongs(harm, problem(), false))
+            continue;
+        std::string name = to_string(harm.record, recording_->names());
+        if (std::ranges::count(records, name) == 0) records.push_back(std::move(name));
+    }
+    if (records.size() == 1) records.clear();
+    return records;
+}
+
+const std::vector<std::string>& Problems::shown_records() const {
+    if (!record_.empty()) return asked_records_;
+    return diagnosis_ && !diagnosis_->records.empty() ? diagnosis_->records : problem().records;
+}
+
+/// That of its example, or else its first.
+const Harm* Problems::shown_harm() const {
+    std::vector<RecordId> shown;
+    for (const std::string& name : shown_records())
+        if (const auto id = parse_record(name, recording_->names())) shown.push_back(*id);
+    const Harm* first = nullptr;
+    for (const Harm& harm : recording_->harms()) {
+        if (!harm.lasts() || !belongs(harm, problem(), !record_.empty())) continue;
+        if (std::ranges::count(shown, harm.record) + std::ranges::count(shown, harm.origin) > 0)
+            return &harm;
+        if (first == nullptr) first = &harm;
+    }
+    return first;
+}
+
+trace::EventId Problems::event() const {
+    if (const Harm* harm = shown_harm()) return harm->since;
+    if (problem().event != trace::no_event) return problem().event;
+    if (diagnosis_ && !diagnosis_->steps.empty()) return diagnosis_->steps.back().event;
+    TraceReader reader(recording_->store());
+    return reader.size() == 0 ? trace::no_event : reader.at(reader.size() - 1).id;
+}
+
+stage::Options Problems::staging() const {
+    stage::Options options;
+    if (problem().question.check == crash_test_check) options.program = recording_->program();
+    for (const std::string& name : shown_records())
+        if (const auto record = scenario::parse_record(name)) options.records.push_back(*record);
+    options.zoom = problem().partition;
+    if (const Harm* harm = shown_harm()) {
+        const trace::NameTable& names = recording_->names();
+        options.records.push_back(
+            {std::string(names.text(harm->record.client)), harm->record.number.value});
+        if (harm->partition != trace::Partition{})
+            options.zoom =
+                fmt::format("{}/{}", names.text(harm->partition.topic), harm->partition.index);
+    }
+    options.marked = options.records;
+    options.zoom_hides_clients = true;
+    // A few partitions fit together, and a problem often involves several of them.
+    constexpr std::int64_t partitions_few = 3;
+    std::int64_t partitions = 0;
+    for (const scenario::Topic& topic : recording_->scenario().cluster.topics)
+        partitions += topic.partitions_max();
+    if (partitions <= partitions_few) options.zoom.clear();
+    return options;
+}
+
+core::Instant Problems::time_of(trace::EventId event) const {
+    TraceReader reader(recording_->store());
+    const std::size_t place = reader.lower_bound(event);
+    return place < reader.size() ? reader.at(place).time : recording_->end();
+}
+
+std::vector<core::Instant> Problems::landmarks() const {
+    std::vector<core::Instant> times;
+    if (chosen_) times.push_back(time_of(event()));
+    if (diagnosis_)
+        for (const Diagnosis::Step& step : diagnosis_->steps) times.push_back(step.time);
+    for (const ListedProblem& one : list_)
+        if (one.event != trace::no_event) times.push_back(time_of(one.event));
+    return times;
+}
+
+core::Instant Problems::replay_start() const {
+    core::Instant first = time_of(event());
+    if (diagnosis_)
+        for (const Diagnosis::Step& step : diagnosis_->steps) first = std::min(first, step.time);
+    const core::Duration hop = recording_->scenario().cluster.network.latency.first;
+    return std::max(first - (hop * 2), core::Instant{});
+}
+
+std::optional<std::size_t> Problems::step_at(trace::EventId now) const {
+    std::optional<std::size_t> last;
+    for (std::size_t i = 0; diagnosis_ && now != trace::no_event && i < diagnosis_->steps.size();
+         ++i)
+        if (diagnosis_->steps[i].event <= now) last = i;
+    return last;
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,66 @@
+#pragma once
+// The Problems panel without any toolkit: the problems of one run, which of them is open, and what
+// the stage shows for it. The host runs `diagnose`, because only it knows how to wait.
+
+#include "sim/picture/stage/options.h"
+#include "sim/screen/problems/diagnosis.h"
+
+namespace brokerscope::sim {
+
+class Problems {
+public:
+    Problems(std::shared_ptr<const Recording> recording, std::vector<ListedProblem> list);
+
+    const std::shared_ptr<const Recording>& recording() const { return recording_; }
+    const std::vector<ListedProblem>& list() const { return list_; }
+    /// What became of the records, a line for each topic and reader.
+    std::vector<std::string> account(std::string_view language) const;
+
+    /// Nothing: the run's summary is open.
+    std::optional<std::size_t> chosen() const { return chosen_; }
+    /// The one that the user has asked about; empty: the problem's own example.
+    const std::string& record() const { return record_; }
+    void choose(std::optional<std::size_t> problem, std::string record = {});
+    /// Chooses what a count of the score or a record's card stands for. `record` is that of a card
+    /// whose ID does not name it. False: the entity has nothing to do with a problem at `now`.
+    bool choose_by(std::string_view entity, std::string record, trace::EventId now);
+
+    /// Null until it is set, and after the next choice.
+    const Diagnosis* diagnosis() const { return diagnosis_ ? &*diagnosis_ : nullptr; }
+    /// Problems that the fix of the first one removes too become part of it, as in `explain`.
+    void set_diagnosis(Diagnosis diagnosis);
+    void forget_diagnosis() { diagnosis_.reset(); }
+
+    /// Where a replay slows down: at the chosen problem, at its steps, and at the other problems.
+    std::vector<core::Instant> landmarks() const;
+
+    // These are about the chosen problem. Pre: there is one.
+    /// A sentence about its example; empty if its title says the same.
+    std::string headline() const;
+    /// The first few of the records that it harmed; none if there is only one.
+    std::vector<std::string> harmed_records() const;
+    /// The event after which it can be seen.
+    trace::EventId event() const;
+    /// Zooms to its partition, and keeps its records in view.
+    stage::Options staging() const;
+    /// Shortly before its first step.
+    core::Instant replay_start() const;
+    /// The last of the diagnosis's steps that has happened.
+    std::optional<std::size_t> step_at(trace::EventId now) const;
+
+private:
+    const ListedProblem& problem() const;
+    std::optional<std::size_t> problem_of(const Harm& harm) const;
+    const std::vector<std::string>& shown_records() const;
+    const Harm* shown_harm() const;
+    core::Instant time_of(trace::EventId event) const;
+
+    std::shared_ptr<const Recording> recording_;
+    std::vector<ListedProblem> list_;
+    std::optional<std::size_t> chosen_;
+    std::string record_;
+    std::vector<std::string> asked_records_;  // `record_`, if there is one
+    std::optional<Diagnosis> diagnosis_;
+};
+
+}  // namespace brokerscope::sim

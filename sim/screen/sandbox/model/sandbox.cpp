@@ -1,0 +1,189 @@
+#include "sim/screen/sandbox/model/sandbox.h"
+
+#include "sim/screen/sandbox/model/assignment.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::sandbox {
+
+namespace {
+
+constexpr std::size_t undo_max = 100;
+/// What a replay does in one frame.
+constexpr std::uint64_t events_per_slice = 20'000;
+
+std::unique_ptr<Playthrough> play(const Script& script) {
+    return std::make_unique<Playthrough>(Deployment(script).scenario_text(time_max));
+}
+
+}  // namespace
+
+Sandbox::Sandbox(Script script)
+    : state_{std::move(script), opening, opening},
+      deployment_(state_.script, opening),
+      run_(play(state_.script)) {
+    run_->run_until(opening);
+}
+
+void Sandbox::replay() {
+    replay_ = play(state_.script);
+    continue_replay();
+}
+
+void Sandbox::continue_replay() {
+    if (!replay_->run_until(state_.now, events_per_slice)) return;
+    run_ = std::move(replay_);
+    deployment_ = Deployment(state_.script, state_.now);
+}
+
+double Sandbox::progress() const {
+    if (!replay_ || state_.now.ns <= 0) return 1;
+    return std::max(static_cast<double>(replay_->now().ns) / static_cast<double>(state_.now.ns),
+                    0.0);
+}
+
+void Sandbox::advance(core::Duration time) {
+    if (replay_) return continue_replay();
+    const core::Instant before = state_.now;
+    state_.now = std::min(before + time, time_max);
+    state_.live = std::max(state_.live, state_.now);
+    run_->run_until(state_.now);
+    for (const Step& step : state_.script.steps)
+        if (before < step.time && step.time <= state_.now) deployment_.apply(step);
+}
+
+void Sandbox::seek(core::Instant time) {
+    time = std::clamp(time, core::Instant{}, state_.live);
+    if (!replay_ && time >= state_.now && time - state_.now <= core::seconds(10))
+        return advance(time - state_.now);
+    state_.now = time;
+    replay();
+}
+
+/// A change to a topic fails in Kafka until the topic exists and enough brokers are active.
+std::optional<Refusal> Sandbox::refusal_of_topic(std::size_t topic, int brokers_needed) const {
+    const ClusterView& view = run_->view();
+    const trace::Name* name = view.names().find(deployment_.topics()[topic].name);
+    if (name == nullptr || view.partition({*name, 0}) == nullptr) return Refusal::topic_not_ready;
+    const auto active = std::ranges::count_if(view.nodes(), [](const NodeView& node) {
+        return node.registered && !node.fenced && node.state == ProcessState::up;
+    });
+    return active < brokers_needed ? std::optional(Refusal::too_few_brokers) : std::nullopt;
+}
+
+std::optional<Refusal> Sandbox::refusal_by_cluster(const Command& command) const {
+    const auto needs_process = [&](std::string_view node) {
+        return run_->is_running(node) ? std::nullopt : std::optional(Refusal::node_is_down);
+    };
+    if (const auto* send = std::get_if<Send>(&command)) return needs_process(send->producer);
+    if (const auto* restart = std::get_if<Restart>(&command))
+        return deployment_.has_fault(restart->node) ? std::nullopt : needs_process(restart->node);
+    if (const auto* strike = std::get_if<Strike>(&command)) {
+        const NodeView* node = run_->node(strike->node);
+        const bool is_paused = node != nullptr && node->state == ProcessState::paused;
+        return is_paused && strike->fault != Fault::pause ? std::nullopt
+                                                          : needs_process(strike->node);
+    }
+    if (const auto* change = std::get_if<Configure>(&command)) {
+        const Settings& before = deployment_.topics()[change->topic].settings;
+        const Settings& after = change->settings;
+        if (after.partitions != before.partitions ||
+            after.replication_factor != before.replication_factor)
+            return refusal_of_topic(change->topic, after.replication_factor);
+        return after.min_insync_replicas != before.min_insync_replicas
+                   ? refusal_of_topic(change->topic, 0)
+                   : std::nullopt;
+    }
+    const auto& resize = std::get<Resize>(command);
+    if (resize.grows) return std::nullopt;
+    if (resize.of == Resize::Of::brokers) return needs_process(broker_name(deployment_.brokers()));
+    return resize.of == Resize::Of::topics ? refusal_of_topic(resize.topic, 0) : std::nullopt;
+}
+
+std::optional<Refusal> Sandbox::refusal(const Command& command) const {
+    if (replay_) return Refusal::catching_up;
+    if (state_.now + core::seconds(10) > time_max) return Refusal::script_is_full;
+    if (const auto refused = deployment_.refusal(command)) return refused;
+    return refusal_by_cluster(command);
+}
+
+/// Adds what depends on the state of the cluster, so that the script alone determines the run.
+Command Sandbox::planned(Command command) const {
+    auto* change = std::get_if<Configure>(&command);
+    if (change == nullptr) return command;
+    const Topic& topic = deployment_.topics()[change->topic];
+    const Settings& wanted = change->settings;
+    if (wanted.replication_factor != topic.settings.replication_factor)
+        change->assignment =
+            plan_assignment(run_->view(), *run_->view().names().find(topic.name), wanted.partitions,
+                            wanted.replication_factor, deployment_.brokers());
+    return command;
+}
+
+std::optional<Refusal> Sandbox::perform(const Command& command) {
+    if (const auto refused = refusal(command)) return refused;
+    if (const auto* resize = std::get_if<Resize>(&command);
+        resize != nullptr && resize->of == Resize::Of::controllers) {
+        Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
+        fresh.start.controllers += resize->grows ? 1 : -1;
+        replace(std::move(fresh), opening, opening);
+        return std::nullopt;
+    }
+    if (const auto* change = std::get_if<Configure>(&command);
+        change != nullptr && change->settings.share_groups !=
+                                 deployment_.topics()[change->topic].settings.share_groups) {
+        Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
+        fresh.start.topics[change->topic].settings = change->settings;
+        replace(std::move(fresh), opening, opening);
+        return std::nullopt;
+    }
+    remember();
+    constexpr std::int64_t tick = core::milliseconds(1).ns;
+    const Step step{core::Instant{(state_.now.ns / tick + 1) * tick}, planned(command)};
+    const bool had_future = std::erase_if(state_.script.steps, [&](const Step& one) {
+                                return one.time > state_.now;
+                            }) > 0;
+    state_.script.steps.push_back(step);
+    state_.now = state_.live = step.time;
+
+    Deployment next = deployment_;
+    next.apply(step);
+    if (had_future || next.revision() != deployment_.revision() ||
+        next.faults().size() != deployment_.faults().size() + 1) {
+        replay();
+        return std::nullopt;
+    }
+    run_->run_until(step.time - core::nanoseconds(1));
+    run_->add_fault(next.faults().back());
+    deployment_ = std::move(next);
+    return std::nullopt;
+}
+
+void Sandbox::remember() {
+    undo_.push_back(state_);
+    if (undo_.size() > undo_max) undo_.pop_front();
+    redo_.clear();
+}
+
+void Sandbox::replace(Script script, core::Instant now, core::Instant live) {
+    remember();
+    state_ = {std::move(script), now, live};
+    replay();
+}
+
+void Sandbox::restore(std::deque<State>& from, std::deque<State>& to) {
+    if (from.empty()) return;
+    to.push_back(std::exchange(state_, std::move(from.back())));
+    from.pop_back();
+    replay();
+}
+
+void Sandbox::undo() { restore(undo_, redo_); }
+void Sandbox::redo() { restore(redo_, undo_); }
+
+std::string Sandbox::scenario_text() const {
+    // Clients that are about to start are part of what the user has set up.
+    return Deployment(state_.script).scenario_text(state_.live + core::seconds(5));
+}
+
+}  // namespace brokerscope::sim::sandbox

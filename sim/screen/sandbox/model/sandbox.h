@@ -1,0 +1,80 @@
+#pragma once
+// A live cluster that a user changes and breaks while it runs: a script, a cursor in its run, and
+// the earlier scripts for undo.
+//
+// A fault is added to the running cluster. Anything else (a new node, a jump back, undo) runs the
+// scenario again up to the cursor, in slices, so that a long replay never blocks the caller.
+
+#include "sim/screen/sandbox/model/deployment.h"
+#include "sim/screen/sandbox/model/playthrough.h"
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace brokerscope::sim::sandbox {
+
+class Sandbox {
+public:
+    /// By then the first records have been processed.
+    static constexpr core::Instant opening{core::seconds(14).ns};
+
+    explicit Sandbox(Script script = {});
+
+    const Script& script() const { return state_.script; }
+    core::Instant now() const { return state_.now; }
+    /// The latest moment that has been played.
+    core::Instant live() const { return state_.live; }
+    /// As of the cursor.
+    const Deployment& deployment() const { return deployment_; }
+    /// While it is catching up, the run from before.
+    const Playthrough& run() const { return *run_; }
+
+    /// Lets virtual time pass, or continues a replay. Call it for every frame.
+    void advance(core::Duration time);
+    bool is_catching_up() const { return replay_ != nullptr; }
+    /// From 0 to 1.
+    double progress() const;
+    /// Between time 0 and `live()`. The steps after it stay, until a command replaces them.
+    void seek(core::Instant time);
+
+    std::optional<Refusal> refusal(const Command& command) const;
+    /// Carries it out within the next millisecond, unless it is refused.
+    std::optional<Refusal> perform(const Command& command);
+    /// Continues with another script, from `now`. It can be undone like a command.
+    void replace(Script script, core::Instant now, core::Instant live);
+
+    bool can_undo() const { return !undo_.empty(); }
+    bool can_redo() const { return !redo_.empty(); }
+    /// Returns to the moment before the last command.
+    void undo();
+    void redo();
+
+    /// An ordinary scenario that is this run up to `live()`, and then settles.
+    std::string scenario_text() const;
+
+private:
+    struct State {
+        Script script;
+        core::Instant now;
+        core::Instant live;
+    };
+
+    std::optional<Refusal> refusal_by_cluster(const Command& command) const;
+    std::optional<Refusal> refusal_of_topic(std::size_t topic, int brokers_needed) const;
+    Command planned(Command command) const;
+    void remember();
+    void restore(std::deque<State>& from, std::deque<State>& to);
+    void replay();
+    void continue_replay();
+
+    State state_;
+    Deployment deployment_;
+    std::unique_ptr<Playthrough> run_;
+    std::unique_ptr<Playthrough> replay_;
+    std::deque<State> undo_;
+    std::deque<State> redo_;
+};
+
+}  // namespace brokerscope::sim::sandbox

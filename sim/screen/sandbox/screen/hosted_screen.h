@@ -1,0 +1,53 @@
+#pragma once
+// What the sandbox's screen and the front end that hosts it tell each other.
+
+#include "sim/picture/scene/drawing/draw_list.h"
+#include "sim/picture/scene/drawing/theme.h"
+#include "sim/screen/sandbox/model/record_story.h"
+
+#include <optional>
+
+namespace brokerscope::sim::sandbox {
+
+/// What only the host can do.
+enum class Request : std::uint8_t {
+    none,
+    save,           ///< `saved_text()`, as a file
+    ask_for_key,    ///< then `set_key`
+    search,         ///< `break_it`, with `show_search` and `end_search`
+    stop_work,      ///< on a search or an explanation
+    explain,        ///< `story_of` the `focus()`, with `show_story`
+    list_problems,  ///< open the run as a document, on the problem of the `focus()`
+    ask_for_value,  ///< then `set_value`
+    choose,         ///< show the `menu()`, and press the entity of the chosen entry
+    list_faults,    ///< open the run as a document, and list the actions on the `menu()`'s node
+};
+
+/// What the host's own controls decide.
+struct Preferences {
+    bool reduces_motion = false;
+    bool is_presenting = false;
+    bool is_slide = false;  ///< only the stage and the transport bar
+    /// The clock slows down for records and for harm, unless the user has chosen real time.
+    bool follows_story = false;
+};
+
+struct Menu {
+    struct Entry {
+        std::string entity;
+        std::string text;
+    };
+    std::string title;
+    std::vector<Entry> entries = {};
+};
+
+struct Status {
+    core::Instant now;
+    bool is_moving = false;  ///< the next frame will differ, even without a press
+    bool is_aiming = false;
+    bool can_cancel = false;  ///< `button:cancel` would do something
+    bool can_undo = false;
+    bool can_redo = false;
+};
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,99 @@
+#pragma once
+// The sandbox's live screen, without any toolkit: a draw list, and what a press on each of its
+// entities does. A host paints the list, passes on presses and time, and serves a few requests.
+
+#include "sim/picture/scene/drawing/draw_list.h"
+#include "sim/picture/scene/drawing/theme.h"
+#include "sim/picture/scene/motion.h"
+#include "sim/screen/sandbox/model/break_it.h"
+#include "sim/screen/sandbox/model/sandbox.h"
+#include "sim/screen/sandbox/screen/view_state.h"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace brokerscope::sim::sandbox {
+
+class Screen {
+public:
+    explicit Screen(Script script = {});
+
+    const Sandbox& sandbox() const { return sandbox_; }
+    const ViewState& state() const { return state_; }
+
+    scene::DrawList draw(const scene::Theme& theme, std::string_view language,
+                         scene::Size size) const;
+    /// The same for a phone: everything in one column, as tall as it needs to be.
+    scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language,
+                                 double width) const;
+    /// One of those two, with everything that is on its way where it is now. `theme` must outlive
+    /// the screen.
+    scene::DrawList frame(const scene::Theme& theme, std::string_view language, scene::Size size,
+                          bool is_upright = false);
+    void come_to_rest() { motion_.cut(); }
+    /// `seconds` of real time have passed. False if the picture is still the same.
+    bool advance(double seconds);
+    /// `entity` is an ID in the draw list, or one of the controls that only keys have:
+    /// `button:redo`, `button:slower`, `button:faster`, `button:start`, `button:live`,
+    /// `button:real-time`, `button:cancel`. `across` is where in the entity, from 0 to 1.
+    Request press(std::string_view entity, double across = 0.5);
+    Status status() const;
+    Menu menu(std::string_view language) const;
+    /// An ordinary scenario with everything that the user has done.
+    std::string scenario_text() const;
+    /// The same as a file that reopens as this sandbox.
+    std::string saved_text() const;
+    std::optional<Focus> focus() const;
+    void show_story(const RecordStory& story, std::string_view language);
+
+    /// Shows another script at `now`, with the clock stopped.
+    void open(Script script, core::Instant now, core::Instant live);
+    void set_preferences(Preferences preferences) { state_.preferences = preferences; }
+    void set_key(std::string key) { state_.key = std::move(key); }
+    void set_value(std::string value) { state_.value = std::move(value); }
+    void show_search(std::uint64_t done);
+    void end_search(BreakResult result);
+
+private:
+    void play(double seconds);
+    Request press_node(const std::string& node);
+    Request press_button(std::string_view id);
+    void move_in_time(std::string_view id);
+    void perform(const Command& command);
+    Request start_walkthrough();
+    /// These two return false if `id` is no such control.
+    bool turn_page(std::string_view id);
+    bool change_view(std::string_view id);
+    void zoom_to(int partition);
+    void show_score(Score score);
+    void show_record(std::size_t place);
+    void show(std::size_t harm);
+    const Harm* harm_to_remedy() const;
+    void test_remedy();
+    bool is_testing() const { return remedy_test_ && !remedy_test_->is_done(); }
+    void try_remedy();
+    void follow_baseline();
+    void seek(core::Instant time);
+    /// The run is another one now, so places in its ledger mean something else.
+    void forget_subject();
+    void notice_harm();
+    const Harm* shown_harm() const;
+
+    Sandbox sandbox_;
+    ViewState state_;
+    /// During a retrial, the run without the remedy. It keeps pace, so that the comparison is fair.
+    std::unique_ptr<Playthrough> baseline_;
+    std::optional<RemedyTest> remedy_test_;
+    core::Instant noticed_;  // harm up to here has had its callout
+    double notice_age_ = 0;
+    scene::Motion motion_;
+    std::function<scene::DrawList(const Screen&)> painter_;  // of the latest frame
+    core::Instant animated_;  // `motion_` has come this far; any other time is a jump
+    int slowdown_ = 1;        // changes only on a beat
+};
+
+}  // namespace brokerscope::sim::sandbox

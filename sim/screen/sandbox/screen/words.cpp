@@ -1,0 +1,132 @@
+#include "sim/screen/sandbox/screen/words.h"
+#include "sim/picture/scene/harm_marks.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace brokerscope::sim::sandbox {
+
+std::string clock_text(core::Instant time) {
+    const std::int64_t seconds = time.ns / core::seconds(1).ns;
+    if (seconds < 120) return fmt::format("{} s", seconds);
+    if (seconds < 3600) return fmt::format("{}:{:02}", seconds / 60, seconds % 60);
+    return fmt::format("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
+}
+
+std::string Words::node(trace::Name name) const {
+    return std::string(sandbox_.run().view().names().text(name));
+}
+
+std::string Words::label(RecordId record) const {
+    const scenario::Scenario& story = sandbox_.run().scenario();
+    const trace::NameTable& names = sandbox_.run().view().names();
+    const scenario::Client* client = story.client(names.text(record.client));
+    if (client == nullptr || !client->producer) return "?";
+    const std::string& topic = client->producer->send.front().topic;
+    return scene::numbered(
+        labels_.try_emplace(topic, story, topic).first->second.of(record, names));
+}
+
+std::string Words::condition(std::string_view node) const {
+    const NodeView* known = sandbox_.run().node(node);
+    switch (known != nullptr ? known->state : ProcessState::unknown) {
+        case ProcessState::unknown:
+            return node.contains("-v") ? say("restarting") : say("starting");
+        case ProcessState::crashed: return known->power_lost ? say("no power") : say("crashed");
+        case ProcessState::stopped: return say("stopped");
+        case ProcessState::paused: return say("paused");
+        case ProcessState::up: break;
+    }
+    if (const Firing* cut = sandbox_.run().cut_of(node))
+        return cut->action == "isolate" ? say("isolated") : say("link cut");
+    if (node.starts_with("broker") && (!known->registered || known->fenced)) return say("joining");
+    return {};
+}
+
+std::string Words::remedy(Remedy remedy) const {
+    switch (remedy) {
+        case Remedy::acks_all: return "acks=all";
+        case Remedy::idempotence: return say("idempotence");
+        case Remedy::commit_after: return say("commits after processing");
+    }
+    return {};
+}
+
+std::string Words::refusal(Refusal refusal) const {
+    switch (refusal) {
+        case Refusal::at_minimum: return say("There cannot be fewer.");
+        case Refusal::at_maximum:
+            return say("The sandbox has no room for more. A scenario file does.");
+        case Refusal::no_change: return say("That is already set.");
+        case Refusal::too_few_brokers:
+            return say("Each replica needs its own running broker. Add or restart one first.");
+        case Refusal::too_few_replicas:
+            return say("min.insync.replicas cannot be met above the replication factor.");
+        case Refusal::node_is_down: return say("That node is not running.");
+        case Refusal::node_has_fault: return say("That node has a fault. Use Restart on it first.");
+        case Refusal::client_has_fault:
+            return say("This stops a client that has a fault. Use Restart on it first.");
+        case Refusal::topic_not_ready: return say("The topic is still being created.");
+        case Refusal::not_a_target: return say("Click a broker, a producer or a consumer.");
+        case Refusal::key_too_long: return say("A key can have at most {} bytes.", key_bytes_max);
+        case Refusal::value_too_long:
+            return say("A value can have at most {} bytes.", value_bytes_max);
+        case Refusal::script_is_full:
+            return say("This run has reached its limit. Save it, then reset the sandbox.");
+        case Refusal::catching_up: return say("The run is still being replayed.");
+    }
+    return {};
+}
+
+std::string Words::effect(const Command& command, const Settings& before) const {
+    if (const auto* change = std::get_if<Configure>(&command)) {
+        const Settings& after = change->settings;
+        if (after.partitions < before.partitions)
+            return say("Kafka cannot remove partitions, so a new topic replaces this one.");
+        if (after.replication_factor > before.replication_factor)
+            return say("Each partition is reassigned: a new replica catches up and joins the ISR.");
+        if (after.replication_factor < before.replication_factor)
+            return say("Each partition is reassigned: one replica deletes its log.");
+        if (after.partitions > before.partitions)
+            return say("Clients will notice the new partition, and some keys will move to it.");
+        if (after.min_insync_replicas != before.min_insync_replicas)
+            return say("A smaller ISR rejects acks=all writes, and stops the high watermark.");
+        if (after.sends_by_hand && !before.sends_by_hand)
+            return say(
+                "The producers restart, and send only when you click. Reset empties the logs.");
+        if (after.share_groups != before.share_groups)
+            return say("A group cannot change its type, so the cluster starts over.");
+        if (after.commit != before.commit)
+            return say("The consumers restart with the new commit mode.");
+        if (after.acks != before.acks && after.idempotence != before.idempotence)
+            return say("Idempotence requires acks=all, so both change. The producers restart.");
+        return say("The producers restart with the new setting.");
+    }
+    if (const auto* resize = std::get_if<Resize>(&command);
+        resize != nullptr && resize->of == Resize::Of::controllers)
+        return say(
+            "The voters are static, so the cluster starts again. A majority must be running.");
+    const auto* strike = std::get_if<Strike>(&command);
+    if (strike == nullptr) return {};
+    if (strike->fault != Fault::drop_request && strike->fault != Fault::drop_response)
+        return say("This lasts until you use Restart on {}.", strike->node);
+    const std::string api =
+        strike->node.starts_with("consumer")
+            ? (before.share_groups != 0 ? say("commit or acknowledgment") : "OffsetCommit")
+            : "Produce";
+    return strike->fault == Fault::drop_request
+               ? say("The next {} request of {} will be dropped.", api, strike->node)
+               : say("The next {} response of {} will be dropped.", api, strike->node);
+}
+
+std::string Words::hint(const ViewState& state) const {
+    if (sandbox_.is_catching_up()) return say("Replaying… {:.0f}%", sandbox_.progress() * 100);
+    if (const auto* refused = std::get_if<Refusal>(&state.notice)) return refusal(*refused);
+    if (state.tool) return hint_of(*state.tool, language_);
+    if (const auto* command = std::get_if<Command>(&state.notice))
+        if (std::string text = effect(*command, state.settings_before); !text.empty()) return text;
+    if (!state.is_playing) return say("The clock is stopped. Press Play to continue.");
+    return say("Pick a fault, then click its target.");
+}
+
+}  // namespace brokerscope::sim::sandbox

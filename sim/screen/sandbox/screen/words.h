@@ -1,0 +1,53 @@
+#pragma once
+// What the sandbox calls things, and its short messages.
+
+#include "sim/language/speech.h"
+#include "sim/picture/scene/record_label.h"
+#include "sim/screen/sandbox/model/sandbox.h"
+#include "sim/screen/sandbox/screen/view_state.h"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim::sandbox {
+
+class Words {
+public:
+    Words(const Sandbox& sandbox, std::string_view language)
+        : say(language), sandbox_(sandbox), language_(language) {}
+
+    Speech say;
+
+    std::string node(trace::Name name) const;
+    /// As on its card.
+    std::string label(RecordId record) const;
+    /// `crashed`, `isolated`; empty if nothing is wrong with the node.
+    std::string condition(std::string_view node) const;
+
+    std::string remedy(Remedy remedy) const;
+
+    /// The line below the tools.
+    std::string hint(const ViewState& state) const;
+
+    /// `orders/0 and 2`, `12 partitions`.
+    std::string partitions(const Topic& topic, std::vector<int> indices) const;
+    /// What a node does for `topic`.
+    std::string role(std::string_view name, const Topic& topic) const;
+
+private:
+    std::string refusal(Refusal refusal) const;
+    std::string effect(const Command& command, const Settings& before) const;
+
+    const Sandbox& sandbox_;
+    std::string_view language_;
+    mutable std::map<std::string, scene::RecordLabels> labels_;  // by topic
+};
+
+/// `42 s`, `3:05`.
+std::string clock_text(core::Instant time);
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,114 @@
+#include "sim/screen/viewer/run_scores.h"
+
+#include "core/base/assert.h"
+
+#include <algorithm>
+#include <map>
+
+namespace brokerscope::sim {
+
+namespace {
+
+constexpr std::size_t checkpoint_moves = 1024;
+
+/// A business record, summed up over all its copies and readers.
+struct RecordCourse {
+    trace::EventId sent = trace::no_event;
+    trace::EventId done{0};  ///< for its last reader; `no_event`: one still waits
+    bool was_delivered = false;
+    std::optional<Score> flaw = {};
+
+    void add(const RecordRow& row, trace::EventId last) {
+        const RecordClass kind = class_of(row.end);
+        const bool is_done = is_delivered(row.end) || row.delivered != trace::no_event;
+        const bool waits =
+            !is_done && (kind == RecordClass::waiting || kind == RecordClass::unknown);
+        const trace::EventId event =
+            waits ? trace::no_event : std::min({row.delivered, row.decided, last});
+        sent = std::min({sent, row.sent, event});
+        done = std::max(done, event);
+        was_delivered = was_delivered || is_done;
+        if (is_done || waits) return;
+        // Whether any other row is a loss is for the harms to say: a retry group may make up for
+        // it.
+        if (kind == RecordClass::removed)
+            flaw = std::min(flaw.value_or(Score::removed), Score::removed);
+        else if (row.end == RecordEnd::bypassed)
+            flaw = flaw.value_or(Score::skipped);
+        else if (kind != RecordClass::lost && kind != RecordClass::skipped)
+            flaw = Score::failed;
+    }
+
+    Score at(trace::EventId event, const std::vector<const Harm*>& losses) const {
+        if (std::ranges::any_of(losses, [&](const Harm* one) { return one->holds_at(event); }))
+            return Score::lost;
+        if (event < done) return Score::waiting;
+        return flaw.value_or(was_delivered ? Score::processed : Score::skipped);
+    }
+};
+
+}  // namespace
+
+RunScores::RunScores(const Recording& recording) : recording_(recording) {
+    TraceReader reader(recording.store());
+    const trace::EventId last =
+        reader.size() == 0 ? trace::EventId{0} : reader.at(reader.size() - 1).id;
+    std::map<trace::Name, std::vector<RecordCourse>> courses;  // by client and number
+    const auto course_of = [&](RecordId record) -> RecordCourse& {
+        std::vector<RecordCourse>& own = courses[record.client];
+        const auto number = static_cast<std::size_t>(record.number.value);
+        if (own.size() <= number) own.resize(number + 1);
+        return own[number];
+    };
+    recording.records().select({}, [&](const RecordRow& row) {
+        if (row.origin.number.value > 0) course_of(row.origin).add(row, last);
+    });
+    std::map<RecordId, std::vector<const Harm*>> losses;
+    for (const Harm& harm : recording.harms()) {
+        if (!harm.is_loss() || harm.origin.number.value < 0) continue;
+        losses[harm.origin].push_back(&harm);
+        course_of(harm.origin).sent = std::min(course_of(harm.origin).sent, harm.since);
+    }
+    const std::vector<const Harm*> no_losses;
+    std::vector<trace::EventId> events;
+    for (const auto& [client, all] : courses)
+        for (std::int64_t number = 0; const RecordCourse& course : all) {
+            const auto found = losses.find({client, trace::RecordNumber{number++}});
+            const std::vector<const Harm*>& own = found == losses.end() ? no_losses : found->second;
+            events.assign({course.sent, course.done});
+            for (const Harm* harm : own) events.insert(events.end(), {harm->since, harm->until});
+            std::ranges::sort(events);
+            for (Score now = Score::sent; const trace::EventId event : events)
+                if (const Score next = course.at(event, own);
+                    event >= course.sent && event != trace::no_event && next != now)
+                    moves_.push_back({event, std::exchange(now, next), next});
+        }
+    std::ranges::stable_sort(moves_, {}, &Move::event);
+    Scores scores{.has_readers = std::ranges::any_of(
+                      recording.report().account, [](const AccountEntry& entry) {
+                          return entry.work != AccountEntry::Work::written;
+                      })};
+    for (std::size_t i = 0; i <= moves_.size(); ++i) {
+        if (i % checkpoint_moves == 0) checkpoints_.push_back(scores);
+        if (i < moves_.size()) apply(moves_[i], scores);
+    }
+}
+
+void RunScores::apply(const Move& move, Scores& scores) {
+    scores[move.from] += move.from == Score::sent ? 1 : -1;
+    ++scores[move.to];
+    ASSERT(scores[move.from] >= 0, "a record leaves a term that it is not in");
+}
+
+Scores RunScores::at(trace::EventId event) const {
+    const auto end = static_cast<std::size_t>(
+        std::ranges::upper_bound(moves_, event, {}, &Move::event) - moves_.begin());
+    Scores scores = checkpoints_[end / checkpoint_moves];
+    for (std::size_t i = end - (end % checkpoint_moves); i < end; ++i) apply(moves_[i], scores);
+    const HarmCounts harm = count_harm(recording_.harms(), event);
+    scores[Score::duplicated] = harm.duplicated;
+    scores[Score::out_of_order] = harm.out_of_order;
+    return scores;
+}
+
+}  // namespace brokerscope::sim

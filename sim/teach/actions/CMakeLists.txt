@@ -1,4 +1,0 @@
-brokerscope_library(sim/teach/actions
-    SOURCES acts.cpp acts_on_network.cpp acts_on_nodes.cpp aim.cpp other_variant.cpp
-    DEPENDS sim/session sim/judge/view sim/scenario sim/tell/stage
-    LIBRARIES fmt::fmt)

@@ -1,5 +1,0 @@
-brokerscope_library(sim/teach/document
-    SOURCES branches.cpp completion.cpp continuation.cpp run_document.cpp setting_meanings.cpp
-            settings_form.cpp text_edits.cpp
-    DEPENDS core/base core/config sim/experiment/rerun sim/scenario sim/session
-    LIBRARIES fmt::fmt)

@@ -1,5 +1,0 @@
-brokerscope_library(sim/teach/playback
-    SOURCES marks.cpp playhead.cpp playhead_motion.cpp playhead_pace.cpp run_tracks.cpp story_clock.cpp tracks_view.cpp
-            views.cpp
-    DEPENDS sim/session sim/tell/scene sim/judge/view sim/scenario sim/tell/stage
-    LIBRARIES fmt::fmt)

@@ -1,1 +1,0 @@
-brokerscope_test(sim/app/bench SOURCES phold_test.cpp DEPENDS sim/app/bench)

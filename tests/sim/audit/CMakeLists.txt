@@ -1,0 +1,1 @@
+brokerscope_test(sim/audit SOURCES audit_test.cpp setup_test.cpp DEPENDS sim/audit)

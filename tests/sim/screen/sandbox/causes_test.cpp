@@ -1,0 +1,221 @@
+// The sandbox shows why records wait or fail, and what a remedy costs.
+
+#include "core/base/random.h"
+#include "sim/picture/stage/blockage.h"
+#include "sim/screen/sandbox/screen/live_source.h"
+#include "sim/screen/sandbox/screen/words.h"
+#include "tests/sim/screen/sandbox/player.h"
+
+#include <gmock/gmock.h>
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace sim::sandbox;
+using testing::HasSubstr;
+using testing::Not;
+
+class SandboxCauses : public testing::Test, public SandboxPlayer {
+protected:
+    struct Blockages {
+        std::vector<std::optional<sim::stage::Blockage>> partitions, groups;
+    };
+    Blockages blockages() const {
+        const LiveSource source(screen.sandbox(), screen.state(), "en");
+        const sim::stage::BlockageFinder finder(source);
+        Blockages all;
+        for (const auto partition : source.partitions())
+            all.partitions.push_back(finder.of(partition, source.cast.topics.front()));
+        for (const auto& group : source.cast.readers) all.groups.push_back(finder.of(group));
+        return all;
+    }
+    void start_outage() {
+        press({"button:min-isr:+", "button:acks:all"});
+        wait(8);
+        press({"button:crash", "node:broker-1"});
+    }
+    void break_it_for_me() {
+        screen.end_search(break_it({}, [](auto, auto) { return true; }));
+        wait(16);
+    }
+    void explain(const std::string& language) {
+        press({"button:explain"});
+        tell_story(language);
+    }
+    /// Every page of the explanation, a line for each.
+    std::string explained(const std::string& language) {
+        explain(language);
+        std::string pages = described("mark:callout");
+        while (picture().find("button:forward") != nullptr) {
+            press({"button:forward"});
+            pages += "\n" + described("mark:callout");
+        }
+        return pages;
+    }
+};
+
+TEST_F(SandboxCauses, a_write_outage_counts_its_sends_and_says_why) {
+    start_outage();
+    wait(88);
+    EXPECT_GT(score("waiting"), 10);
+    EXPECT_GT(score("failed"), 10);
+    EXPECT_EQ(score("sent"), score("processed") + score("waiting") + score("failed"));
+    EXPECT_THAT(texts(), HasSubstr("\nNOT_ENOUGH_REPLICAS\n"));
+    EXPECT_THAT(texts(), HasSubstr("\nWrites rejected: 1 in sync, min.insync.replicas is 2\n"));
+    EXPECT_THAT(texts(), HasSubstr("in orders/0 and 1"));
+    press({"button:score:failed"});
+    EXPECT_THAT(texts(), HasSubstr("Its send failed"));
+
+    press({"button:dismiss", "button:restart:broker-1"});
+    wait(60);
+    EXPECT_THAT(texts(), Not(HasSubstr("rejected")));
+    EXPECT_THAT(texts(), Not(HasSubstr("NOT_ENOUGH_REPLICAS")));
+    EXPECT_EQ(saved_report().account.front().count(sim::RecordClass::failed), score("failed"));
+}
+
+TEST_F(SandboxCauses, a_crashed_producer_drops_its_buffer) {
+    start_outage();
+    wait(20);
+    EXPECT_EQ(score("failed"), 0);
+    press({"button:crash", "node:producer-1-v2"});
+    wait(2);
+    ASSERT_GT(score("failed"), 10);
+    EXPECT_EQ(saved_report().account.front().count(sim::RecordClass::dropped), score("failed"));
+}
+
+TEST_F(SandboxCauses, a_small_isr_keeps_acks_1_records_from_consumers) {
+    press({"button:min-isr:+", "button:crash", "node:broker-1"});
+    wait(30);
+    const std::int64_t processed = score("processed");
+    const std::int64_t acked = run().ledger().acked();
+    wait(10);
+    EXPECT_EQ(score("processed"), processed);
+    EXPECT_GT(run().ledger().acked(), acked);
+    EXPECT_THAT(texts(), HasSubstr("High watermark stuck: 1 in sync"));
+}
+
+TEST_F(SandboxCauses, a_record_waits_until_every_group_has_processed_it) {
+    press({"button:groups:+"});
+    wait(40);
+    press({"button:crash", "node:consumer-2"});
+    const std::int64_t processed = score("processed");
+    wait(30);
+    EXPECT_LE(score("processed"), processed + 5);
+    EXPECT_THAT(described("group:1"), HasSubstr("No consumer"));
+    EXPECT_EQ(described("group:0"), "generation 1, members: 1");
+    press({"button:restart:consumer-2", "button:partitions:-"});
+    wait(5);
+    EXPECT_GT(score("removed"), 20) << "a new topic has replaced theirs";
+    EXPECT_EQ(score("sent"), score("processed") + score("waiting") + score("failed") +
+                                 score("lost") + score("removed"));
+}
+
+TEST_F(SandboxCauses, after_random_faults_exactly_the_stalled_partitions_have_a_reason) {
+    int stalled = 0;
+    int flowing = 0;
+    for (std::uint64_t seed = 1; seed <= 150; ++seed) {
+        auto random = core::RandomStream::named(seed, "faults");
+        const auto from_1_to = [&](int most) {
+            return 1 + static_cast<int>(random.below(static_cast<std::uint64_t>(most)));
+        };
+        Script script{.start = {.brokers = 3}, .seed = seed};
+        Settings& settings = script.start.topics[0].settings;
+        settings.replication_factor = from_1_to(3);
+        settings.min_insync_replicas = from_1_to(settings.replication_factor);
+        settings.acks = static_cast<Acks>(random.below(3));
+        script.start.topics[0].groups = {2};
+        screen = Screen(script);
+        const std::array tools{"crash", "power-loss", "isolate", "pause"};
+        const std::array nodes{"broker-1",     "broker-2",   "broker-3",
+                               "controller-1", "consumer-1", "consumer-2"};
+        for (int fault = from_1_to(3); fault > 0; --fault) {
+            screen.press(std::string("button:") + tools[random.below(tools.size())]);
+            screen.press(std::string("node:") + nodes[random.below(nodes.size())]);
+            screen.press("button:cancel");
+            screen.advance(from_1_to(12));
+        }
+        screen.advance(90);
+        const auto effects = [&](int index) {
+            return run()
+                .ledger()
+                .effects("group-1", {*run().view().names().find("orders"), index})
+                .size();
+        };
+        const std::array before{effects(0), effects(1)};
+        screen.advance(70);
+        const Blockages found = blockages();
+        for (std::size_t i = 0; i < 2; ++i) {
+            const bool is_stalled = effects(static_cast<int>(i)) == before[i];
+            ++(is_stalled ? stalled : flowing);
+            // A group's commit can time out, and then it processes a few more records.
+            if (found.groups[0]) continue;
+            EXPECT_EQ(found.partitions[i].has_value(), is_stalled)
+                << i << " " << screen.sandbox().scenario_text();
+        }
+    }
+    EXPECT_GT(stalled, 50);
+    EXPECT_GT(flowing, 50);
+}
+
+TEST_F(SandboxCauses, a_healthy_cluster_is_never_called_blocked) {
+    for (const char* change : {"button:brokers:+", "button:replicas:+", "button:min-isr:+",
+                               "button:acks:all", "button:consumers:+", "button:partitions:+",
+                               "button:commit:auto", "button:partitions:-"}) {
+        press({change});
+        for (int frame = 0; frame < 150; ++frame) {
+            screen.advance(0.1);
+            ASSERT_THAT(blockages().partitions, testing::Each(std::nullopt)) << change;
+            ASSERT_THAT(blockages().groups, testing::Each(std::nullopt)) << change;
+        }
+    }
+}
+
+TEST_F(SandboxCauses, a_remedy_names_its_cost_and_offers_the_next_remedy) {
+    break_it_for_me();
+    press({"button:remedy"});
+    wait(28);
+    EXPECT_THAT(texts(), HasSubstr("With acks=all: 0 lost, instead of 1."));
+    EXPECT_THAT(texts(), HasSubstr("1 duplicated instead of 0, 2 out of order instead of 0"));
+    EXPECT_THAT(texts(), HasSubstr("Rewind, try idempotence"));
+    press({"button:remedy"});
+    wait(30);
+    EXPECT_THAT(texts(),
+                HasSubstr("With idempotence: 0 duplicated or out of order, instead of 3."));
+    EXPECT_FALSE(run().harm().any());
+}
+
+TEST_F(SandboxCauses, an_explanation_stays_on_the_board) {
+    break_it_for_me();
+    const core::Instant asked = screen.sandbox().now();
+    const sim::scene::Rect broker = picture().find("node:broker-1")->bounds;
+    explain("en");
+    EXPECT_EQ(picture().find("node:broker-1")->bounds, broker);
+    EXPECT_THAT(texts(), HasSubstr("Record #5 was acked by broker-2, and is lost."));
+    EXPECT_THAT(texts(), HasSubstr("Cause: a power loss on broker-2."));
+    press({"button:forward"});
+    EXPECT_THAT(texts(), HasSubstr("broker-2 writes producer-1/5 to orders/0 at offset 2."));
+    EXPECT_EQ(score("lost"), 0) << "the board is at that moment";
+    press({"button:dismiss"});
+    EXPECT_EQ(screen.sandbox().now(), asked);
+
+    press({"button:score:lost"});
+    EXPECT_THAT(explained("en"), HasSubstr("Fix: set"));
+    EXPECT_NE(picture().find("button:remedy"), nullptr);
+}
+
+TEST_F(SandboxCauses, no_explanation_uses_a_name_that_the_board_does_not_show) {
+    press({"button:commit:before", "button:drop-response", "node:producer-1"});
+    wait(12);
+    press({"button:isolate", "node:broker-1"});
+    wait(30);
+    for (const std::string name : {"lost", "duplicated", "out-of-order", "processed", "waiting"})
+        for (const std::string language : {"en", "zh"}) {
+            ASSERT_GT(score(name), 0) << name;
+            press({"button:score:" + name});
+            const std::string pages = explained(language);
+            EXPECT_GE(std::ranges::count(pages, '\n'), 2) << pages;
+        }
+}
+
+}  // namespace
+}  // namespace brokerscope::tests

@@ -1,0 +1,206 @@
+// What the sandbox's picture shows at each size, and for a large cluster.
+
+#include "sim/picture/scene/drawing/text_metrics.h"
+#include "tests/sim/screen/sandbox/player.h"
+
+#include <gmock/gmock.h>
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace sim::sandbox;
+using testing::HasSubstr;
+using testing::Not;
+
+class SandboxPicture : public testing::Test, public SandboxPlayer {
+protected:
+    void lose_a_record() {
+        screen.advance(0.8);
+        press({"button:isolate", "node:broker-1"});
+        wait(16);
+        ASSERT_GT(score("lost"), 0);
+    }
+    std::ptrdiff_t count(std::string_view prefix) const {
+        return std::ranges::count_if(picture().entities, [&](const sim::scene::Entity& one) {
+            return one.id.starts_with(prefix);
+        });
+    }
+};
+
+TEST_F(SandboxPicture, the_first_screen_has_few_controls_and_reveals_the_rest) {
+    const auto controls = [&] { return count("button:") - count("button:score:"); };
+    EXPECT_LE(controls(), 27);
+    const sim::scene::Rect more = picture().find("button:more")->bounds;
+    press({"button:more"});
+    EXPECT_GE(controls(), 45);
+    EXPECT_TRUE(picture().find("button:more")->bounds.contains(more.centre()));
+}
+
+TEST_F(SandboxPicture, by_hand_only_the_users_records_are_sent) {
+    press({"button:sending:by-hand", "button:reset"});
+    wait(30);
+    EXPECT_EQ(count("record:"), 0);
+    press({"button:send:producer-1"});
+    wait(10);
+    EXPECT_EQ(score("sent"), 1);
+    press({"button:score:processed"});
+    EXPECT_THAT(texts(), HasSubstr("Record #1 is number 1 of producer-1. Its key is “alice”."));
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+    EXPECT_TRUE(
+        break_it(screen.sandbox().deployment().setup(), [](auto, auto) { return true; }).found);
+}
+
+TEST_F(SandboxPicture, a_pause_after_a_loss_rings_only_the_lost_record) {
+    lose_a_record();
+    press({"button:play"});
+    const sim::scene::DrawList list = picture();
+    std::vector<std::string> ringed;
+    for (const sim::scene::Item& item : list.items)
+        if (item.fill.colour == sim::scene::light_theme().attention)
+            ringed.push_back(list.hit(item.rect.centre())->description);
+    EXPECT_THAT(ringed, testing::ElementsAre(testing::StartsWith("lost")));
+}
+
+TEST_F(SandboxPicture, twelve_partitions_show_length_and_lag_and_no_texts_overlap) {
+    for (int i = 0; i < 10; ++i) press({"button:partitions:+"});
+    wait(12);
+    EXPECT_THAT(texts(), HasSubstr("\nlag "));
+    const auto* log = run().view().log_of({*run().view().names().find("orders"), 0});
+    EXPECT_THAT(texts(), HasSubstr(fmt::format("\n{}\n", log->log_end.value)));
+    std::vector<sim::scene::Item> earlier;
+    for (sim::scene::Item item : picture().items) {
+        if (item.text.empty()) continue;
+        const double width = sim::scene::text_width(item.text, item.style);
+        const double before = (item.rect.width - width) * static_cast<int>(item.style.align) / 2;
+        item.rect = {item.rect.x + before, item.rect.centre().y - item.style.size / 2, width,
+                     item.style.size};
+        for (const sim::scene::Item& other : earlier)
+            EXPECT_FALSE(other.rect.intersects(item.rect)) << item.text << " on " << other.text;
+        earlier.push_back(item);
+    }
+}
+
+TEST_F(SandboxPicture, a_large_cluster_marks_its_harm_and_a_click_shows_the_record) {
+    Script script{.start = {.brokers = 20}};
+    script.start.topics[0].settings = {.partitions = 100, .replication_factor = 1};
+    screen = Screen(script);
+    const sim::sandbox::RecordLedger::Record first = run().ledger().records().front();
+    const std::string leader = fmt::format("node:{}", run().view().names().text(first.written_by));
+    press({"button:power-loss", leader, "button:restart", leader});
+    wait(20);
+    ASSERT_GT(score("lost"), 0);
+    press({"button:dismiss", fmt::format("partition:{}#sign", first.partition.index)});
+    EXPECT_EQ(count("node:broker"), 1);
+    EXPECT_THAT(texts(), HasSubstr("acked, but lost"));
+    EXPECT_THAT(texts(), HasSubstr("only in the page cache"));
+    press({"button:zoom-out"});
+    EXPECT_EQ(count("node:broker"), 20);
+    press({"button:zoom-in"});
+    EXPECT_THAT(texts(), HasSubstr("acked, but lost"));
+}
+
+TEST_F(SandboxPicture, one_partition_has_stacked_replicas_with_its_watermarks) {
+    wait(10);
+    EXPECT_THAT(texts(), Not(HasSubstr("High watermark")));
+    press({"partition:1"});
+    EXPECT_EQ(picture().find("node:broker-1")->bounds.x, picture().find("node:broker-2")->bounds.x);
+    const sim::trace::Partition orders{*run().view().names().find("orders"), 1};
+    EXPECT_THAT(texts(), HasSubstr(fmt::format("High watermark {}\n",
+                                               run().view().log_of(orders)->hw.value)));
+    EXPECT_THAT(texts(), HasSubstr(fmt::format("Committed offset {}\n",
+                                               run()
+                                                   .view()
+                                                   .groups()
+                                                   .front()
+                                                   .partition(orders)
+                                                   ->committed.value_or(core::Offset{-1})
+                                                   .value)));
+    screen.press("button:cancel");
+    EXPECT_EQ(count("partition:"), 2);
+}
+
+TEST_F(SandboxPicture, the_lost_record_its_callout_and_play_are_in_view_at_every_size) {
+    lose_a_record();
+    constexpr double navigation = 46;
+    const sim::scene::Theme& theme = sim::scene::light_theme();
+    for (const sim::scene::Size size : {sim::scene::Size{1366, 650}, {960, 540}, {390, 844}}) {
+        const sim::scene::Rect seen{0, 0, size.width, size.height - navigation};
+        const sim::scene::DrawList list = size.width < 700
+                                              ? screen.draw_upright(theme, "en", size.width)
+                                              : screen.draw(theme, "en", {seen.width, seen.height});
+        for (const char* id : {"button:play", "mark:callout", "node:broker-1", "node:broker-2"})
+            EXPECT_TRUE(seen.contains(list.find(id)->bounds)) << id << " at " << size.width;
+        EXPECT_TRUE(std::ranges::any_of(list.entities, [](const sim::scene::Entity& one) {
+            return one.description.starts_with("lost, partition");
+        }));
+    }
+    const sim::scene::DrawList laptop = picture();
+    EXPECT_GE(laptop.find("time")->bounds.y - laptop.find("button:score:sent")->bounds.bottom(),
+              0.6 * 650);
+    for (const sim::scene::Item& item : laptop.items) EXPECT_GE(item.style.size, 14) << item.text;
+}
+
+TEST_F(SandboxPicture, presenter_mode_enlarges_the_records) {
+    const auto card_height = [&] {
+        const auto list = screen.draw(sim::scene::light_theme(), "en", {1920, 1034});
+        return std::ranges::find(list.entities, sim::scene::EntityKind::record,
+                                 &sim::scene::Entity::kind)
+            ->bounds.height;
+    };
+    const double usual = card_height();
+    screen.set_preferences({.is_presenting = true});
+    EXPECT_GT(card_height(), 1.25 * usual);
+}
+
+TEST_F(SandboxPicture, with_reduced_motion_messages_stand_still) {
+    const auto cards = [&] {
+        std::vector<sim::scene::Item> items = picture().items;
+        std::erase_if(items,
+                      [](const auto& one) { return one.kind != sim::scene::Item::Kind::polygon; });
+        return items;
+    };
+    screen.advance(0.05);
+    for (const bool reduces : {false, true}) {
+        screen.set_preferences({.reduces_motion = reduces});
+        const auto before = cards();
+        screen.advance(0.01);
+        EXPECT_EQ(cards() == before, reduces);
+    }
+}
+
+TEST_F(SandboxPicture, a_screen_reader_gets_leaders_the_isr_and_offsets) {
+    EXPECT_EQ(described("node:broker-1"), "Leader of orders/1. Follower in the ISR of orders/0.");
+    EXPECT_THAT(described("partition:0"), HasSubstr("Leader: broker-2. ISR: 1, 2. Log end offset"));
+    EXPECT_THAT(picture().entities,
+                testing::Contains(testing::Field(&sim::scene::Entity::description,
+                                                 "partition 0, offset 3, on broker-2")));
+    press({"node:consumer-1"});
+    EXPECT_THAT(texts(), HasSubstr("Reads orders/0 and 1."));
+}
+
+TEST_F(SandboxPicture, every_layer_in_the_menu_changes_the_picture) {
+    press({"button:more", "button:controllers:+", "button:idempotence:on"});
+    screen.advance(30);
+    screen.press("button:layers");
+    int layers = 0;
+    for (const sim::scene::Entity& button : picture().entities) {
+        const bool shows = button.id.starts_with("button:show:");
+        if (!shows && !button.id.starts_with("button:hide:")) continue;
+        screen.press("button:cancel");
+        bool differs = button.id.ends_with("causes");  // nothing is stalled
+        for (int frame = 0; frame < 40 && !differs; ++frame) {
+            screen.advance(0.1);
+            const sim::scene::DrawList before = picture();
+            screen.press(button.id);
+            differs = picture() != before;
+            screen.press((shows ? "button:hide:" : "button:show:") + button.id.substr(12));
+            ASSERT_TRUE(picture() == before) << button.id;
+        }
+        EXPECT_TRUE(differs) << button.id;
+        ++layers;
+    }
+    EXPECT_EQ(layers, 16);
+}
+
+}  // namespace
+}  // namespace brokerscope::tests

@@ -1,0 +1,93 @@
+#pragma once
+// A user of the sandbox's screen, who can press only what the picture shows.
+
+#include "sim/run/run.h"
+#include "sim/scenario/load.h"
+#include "sim/screen/sandbox/screen/screen.h"
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <initializer_list>
+#include <string>
+
+namespace brokerscope::tests {
+
+struct SandboxPlayer {
+    sim::scene::DrawList picture(std::string_view language = "en") const {
+        return screen.draw(sim::scene::light_theme(), language, {1366, 604});
+    }
+    /// Everything that is written on the screen, a line for each text.
+    std::string texts() const {
+        std::string all;
+        for (const sim::scene::Item& item : picture().items)
+            if (!item.text.empty()) all += item.text + "\n";
+        return all;
+    }
+    std::string described(const std::string& id) const {
+        const sim::scene::DrawList list = picture();
+        const sim::scene::Entity* entity = list.find(id);
+        return entity != nullptr ? entity->description : "(not on the screen)";
+    }
+    /// 0 if the scoreboard does not show it.
+    std::int64_t score(const std::string& name) const {
+        return std::strtoll(described("button:score:" + name).c_str(), nullptr, 10);
+    }
+    /// The host's part of Explain.
+    void tell_story(const std::string& language) {
+        screen.show_story(sim::sandbox::story_of(screen.sandbox().scenario_text(), *screen.focus(),
+                                                 language, [] { return true; }),
+                          language);
+    }
+    /// Opens the further controls for one press if that needs them.
+    void press(std::initializer_list<std::string> entities) {
+        for (const std::string& entity : entities) {
+            const bool is_hidden = picture().find(entity) == nullptr;
+            if (is_hidden) screen.press("button:more");
+            EXPECT_NE(picture().find(entity), nullptr) << entity << " is not on the screen";
+            screen.press(entity);
+            EXPECT_FALSE(std::holds_alternative<sim::sandbox::Refusal>(screen.state().notice))
+                << entity << " is refused";
+            if (is_hidden) screen.press("button:more");
+            while (screen.sandbox().is_catching_up()) screen.advance(0);
+        }
+    }
+    void wait(int seconds) {
+        for (int i = 0; i < seconds * 10; ++i) screen.advance(0.1);
+    }
+    const sim::sandbox::Playthrough& run() const { return screen.sandbox().run(); }
+
+    /// The report of `brokerscope run` on the saved file.
+    sim::Report saved_report() const {
+        auto loaded = sim::scenario::load(screen.sandbox().scenario_text(), "saved.yaml");
+        if (!loaded) {
+            ADD_FAILURE() << loaded.error().lines().front();
+            return {};
+        }
+        sim::Run saved(std::move(*loaded));
+        saved.finish();
+        return saved.report();
+    }
+
+    sim::sandbox::Screen screen;
+};
+
+inline std::int64_t found_by(const sim::Report& report, std::string_view check) {
+    for (const sim::CheckRow& row : report.checks)
+        if (row.name == check && !row.scope) return row.found;
+    return -1;
+}
+
+/// Each record with its fate, and each harm with its time.
+inline std::string history_of(const sim::sandbox::Playthrough& run) {
+    std::string text;
+    for (const sim::sandbox::RecordLedger::Record& record : run.ledger().records())
+        text += fmt::format("{}/{} {}@{} x{} {} {}\n", run.view().names().text(record.id.client),
+                            record.id.number.value, record.partition.index, record.offset.value,
+                            record.copies, record.is_acked, record.is_processed);
+    for (const sim::Harm& harm : run.ledger().harms())
+        text += fmt::format("harm {} at {}\n", static_cast<int>(harm.kind), harm.time.ns);
+    return text;
+}
+
+}  // namespace brokerscope::tests

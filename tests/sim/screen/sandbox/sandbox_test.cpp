@@ -1,0 +1,318 @@
+#include "tests/sim/screen/sandbox/player.h"
+
+#include <gmock/gmock.h>
+#include <malloc.h>
+
+#include <ctime>
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace sim::sandbox;
+using testing::HasSubstr;
+using testing::Not;
+
+class SandboxTest : public testing::Test, public SandboxPlayer {
+protected:
+    /// Chooses Crash, waits for the yellow ring, and crashes the broker that has it.
+    void crash_a_leader_with_an_unreplicated_record() {
+        press({"button:crash"});
+        for (int frame = 0; frame < 2000; ++frame) {
+            screen.advance(0.02);
+            const sim::scene::DrawList list = picture();
+            for (const sim::scene::Item& item : list.items)
+                if (item.text == "not replicated") return press({list.hit(item.rect.centre())->id});
+        }
+        FAIL() << "no record was ever shown as not replicated";
+    }
+};
+
+TEST_F(SandboxTest, opens_on_a_cluster_that_is_already_at_work) {
+    EXPECT_GT(run().ledger().processed(), 0);
+    const std::int64_t before = run().ledger().processed();
+    wait(20);
+    EXPECT_GE(run().ledger().processed(), before + 18);
+    EXPECT_FALSE(run().harm().any());
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+}
+
+TEST_F(SandboxTest, another_controller_becomes_active_when_the_active_one_crashes) {
+    press({"button:controllers:+", "button:controllers:+"});
+    wait(5);
+    const auto active = [&] {
+        const sim::NodeView* node = run().view().active_controller();
+        return node == nullptr ? "" : std::string(run().view().names().text(node->name));
+    };
+    const std::string first = active();
+    ASSERT_NE(first, "");
+    press({"button:crash", "node:" + first});
+    wait(10);
+    EXPECT_THAT(active(), testing::AllOf(Not(""), Not(first)));
+    EXPECT_GT(run().ledger().processed(), 10);
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+}
+
+TEST_F(SandboxTest, acks_1_loses_a_record_that_acks_all_keeps) {
+    press({"button:brokers:+"});
+    wait(5);
+    press({"button:partitions:+", "button:consumers:+"});
+    wait(15);
+    crash_a_leader_with_an_unreplicated_record();
+    wait(10);
+    const std::int64_t lost = run().harm().lost;
+    ASSERT_GT(lost, 0);
+    EXPECT_THAT(texts(), HasSubstr("acked, but lost"));
+    EXPECT_EQ(found_by(saved_report(), "lost-acked"), lost);
+
+    press({"button:remedy"});
+    wait(30);
+    EXPECT_EQ(run().harm().lost, 0);
+    EXPECT_THAT(texts(), HasSubstr("With acks=all: 0 lost"));
+    EXPECT_THAT(texts(), HasSubstr("crashed"));
+    press({"button:undo"});
+    EXPECT_EQ(run().harm().lost, lost);
+}
+
+TEST_F(SandboxTest, a_dropped_response_duplicates_a_record_unless_the_producer_is_idempotent) {
+    press({"button:drop-response", "node:producer-1"});
+    wait(15);
+    ASSERT_GT(run().harm().duplicated, 0);
+    EXPECT_EQ(found_by(saved_report(), "dup-log"), run().harm().duplicated);
+    press({"button:score:duplicated"});
+    EXPECT_THAT(texts(), HasSubstr("twice"));
+    while (picture().find("button:remedy") == nullptr) press({"button:score:duplicated"});
+    press({"button:remedy"});
+    wait(30);
+    EXPECT_FALSE(run().harm().any());
+}
+
+TEST_F(SandboxTest, the_commit_mode_decides_between_a_loss_and_a_duplicate) {
+    for (const std::string mode : {"before", "after"}) {
+        sim::HarmCounts all;
+        for (int delay = 0; delay < 20; ++delay) {
+            Script script;
+            script.start.topics[0].settings.commit =
+                mode == "before" ? CommitMode::before : CommitMode::after;
+            screen = Screen(script);
+            screen.advance(5 + 0.15 * delay);
+            press({"button:crash", "node:consumer-1"});
+            wait(2);
+            press({"button:restart", "node:consumer-1"});
+            wait(30);
+            const sim::Report report = saved_report();
+            EXPECT_EQ(found_by(report, "lost-effect"), run().harm().lost);
+            EXPECT_EQ(found_by(report, "dup-effect"), run().harm().duplicated);
+            all.lost += run().harm().lost;
+            all.duplicated += run().harm().duplicated;
+        }
+        EXPECT_EQ(all.lost > 0, mode == "before");
+        EXPECT_EQ(all.duplicated > 0, mode == "after");
+    }
+}
+
+TEST_F(SandboxTest, a_client_setting_takes_effect_by_a_restart_and_leaves_the_past_alone) {
+    const std::string before = history_of(run());
+    press({"button:acks:all", "button:brokers:+", "button:groups:+", "button:topics:+",
+           "button:topic:0"});
+    EXPECT_THAT(texts(), HasSubstr("restarting"));
+    screen.press("button:back");
+    screen.press("button:forward");
+    Playthrough replayed(screen.sandbox().scenario_text());
+    replayed.run_until(Sandbox::opening);
+    EXPECT_EQ(history_of(replayed), before);
+    press({"button:play"});
+    wait(10);
+    EXPECT_THAT(texts(), Not(HasSubstr("restarting")));
+    EXPECT_TRUE(run().is_running("producer-1-v2"));
+    EXPECT_FALSE(run().is_running("producer-1"));
+}
+
+TEST_F(SandboxTest, min_insync_replicas_stops_acks_all_writes_without_a_restart) {
+    press({"button:acks:all", "button:crash", "node:broker-2"});
+    wait(20);
+    std::int64_t acked = run().ledger().acked();
+    wait(5);
+    EXPECT_GT(run().ledger().acked(), acked);
+    press({"button:min-isr:+"});
+    wait(5);
+    acked = run().ledger().acked();
+    wait(10);
+    EXPECT_EQ(run().ledger().acked(), acked);
+    press({"button:min-isr:-"});
+    wait(10);
+    EXPECT_GT(run().ledger().acked(), acked);
+}
+
+TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_contains) {
+    press({"button:play"});
+    for (const std::string key : {"alice", "{n}: \"x\", #", "客户", "}", "null"}) {
+        screen.set_key(key);
+        const std::size_t first = run().ledger().records().size();
+        press({"button:send:producer-1", "button:send:producer-1", "button:send:producer-1"});
+        screen.press("button:forward");
+        const auto records = run().ledger().records();
+        ASSERT_GE(records.size(), first + 3) << key;
+        EXPECT_EQ(std::ranges::count(records, records[first + 1].key,
+                                     &sim::sandbox::RecordLedger::Record::key),
+                  3)
+            << key;
+    }
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+}
+
+TEST_F(SandboxTest, a_record_shows_its_chosen_value_and_equal_values_are_no_duplicates) {
+    for (const std::string value : {"paid", "{n}: \"x\", #", "客户", "null"}) {
+        screen.set_value(value);
+        const std::size_t place = run().ledger().records().size();
+        screen.press("button:send:producer-1");
+        screen.press("button:send:producer-1");
+        wait(3);
+        screen.press("record:" + std::to_string(place + 1) + "@log");
+        EXPECT_THAT(texts(), HasSubstr("Its value is “" + value + "”"));
+        screen.press("record:" + std::to_string(place + 2) + "@log");
+        EXPECT_THAT(texts(), Not(HasSubstr("Its value")));
+        screen.set_key("");
+    }
+    EXPECT_FALSE(run().harm().any());
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+    screen.set_value(std::string(257, 'x'));
+    screen.press("button:send:producer-1");
+    EXPECT_THAT(texts(), HasSubstr("A value can have at most 256 bytes"));
+}
+
+TEST_F(SandboxTest, another_replication_factor_reassigns_the_partitions_with_their_records) {
+    screen.press("button:replicas:+");
+    EXPECT_THAT(texts(), HasSubstr("needs its own running broker"));
+    press({"button:brokers:+"});
+    wait(6);
+    EXPECT_THAT(texts(), HasSubstr("No replicas here"));
+    press({"button:replicas:+"});
+    wait(20);
+    const auto in_sync = [&](std::int32_t index) -> int {
+        return run().view().partition({*run().view().names().find("orders"), index})->isr.count;
+    };
+    EXPECT_THAT((std::array{in_sync(0), in_sync(1)}), testing::Each(3));
+    EXPECT_THAT(texts(), Not(HasSubstr("No replicas here")));
+    const std::int64_t processed = run().ledger().processed();
+    press({"button:partitions:+", "button:replicas:-", "button:replicas:-"});
+    wait(20);
+    EXPECT_THAT((std::array{in_sync(0), in_sync(1), in_sync(2)}), testing::Each(1));
+    EXPECT_TRUE(run().is_running("producer-1")) << "no client restarts";
+    EXPECT_GT(run().ledger().processed(), processed);
+    EXPECT_EQ(run().harm().lost, 0);
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+}
+
+TEST_F(SandboxTest, records_that_a_consumer_skips_at_reused_offsets_count_as_lost) {
+    Script script;
+    script.start.topics[0].settings = {.partitions = 1, .replication_factor = 1};
+    screen = Screen(script);
+    const sim::trace::Partition orders{*run().view().names().find("orders"), 0};
+    const std::string leader = "node:" + broker_name(run().view().partition(orders)->leader.value);
+    wait(2);
+    press(
+        {"button:crash", "node:consumer-1", "button:power-loss", leader, "button:restart", leader});
+    wait(40);
+    press({"button:restart", "node:consumer-1"});
+    wait(60);
+    const sim::Report report = saved_report();
+    ASSERT_GT(found_by(report, "lost-delivery"), 0);
+    EXPECT_EQ(run().harm().lost,
+              found_by(report, "lost-acked") + found_by(report, "lost-delivery"));
+    std::string callouts;
+    for (int i = 0; i < run().harm().lost; ++i) {
+        press({"button:score:lost"});
+        callouts += texts();
+    }
+    EXPECT_THAT(callouts, HasSubstr("will never be processed"));
+}
+
+TEST_F(SandboxTest, an_action_after_a_rewind_replaces_the_future) {
+    wait(3);
+    press({"button:crash", "node:broker-1", "button:rewind"});
+    EXPECT_TRUE(run().is_running("broker-1"));
+    press({"button:play"});
+    wait(6);
+    EXPECT_FALSE(run().is_running("broker-1"));
+    press({"button:rewind", "button:pause", "node:broker-2", "button:play"});
+    wait(6);
+    EXPECT_TRUE(run().is_running("broker-1"));
+}
+
+TEST_F(SandboxTest, break_it_plays_a_loss_under_acks_1) {
+    EXPECT_EQ(screen.press("button:break"), Request::search);
+    screen.end_search(
+        break_it(screen.sandbox().deployment().setup(), [](auto, auto) { return true; }));
+    EXPECT_EQ(run().harm().lost, 0) << "it starts before the fault";
+    wait(60);
+    ASSERT_GT(run().harm().lost, 0);
+    EXPECT_EQ(found_by(saved_report(), "lost-acked"), run().harm().lost);
+}
+
+TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
+    const auto allocated = [] {
+        const struct mallinfo2 heap = mallinfo2();
+        return static_cast<std::int64_t>(heap.uordblks + heap.hblkhd);
+    };
+    const std::int64_t before = allocated();
+    wait(3600);
+    const std::int64_t growth = allocated() - before;
+    EXPECT_GT(run().ledger().processed(), 3500);
+    EXPECT_LT(growth, 16 << 20);
+
+    const std::clock_t start = std::clock();
+    screen.press("button:rewind");
+    EXPECT_TRUE(screen.sandbox().is_catching_up()) << "a long replay must not block a frame";
+    while (screen.sandbox().is_catching_up()) screen.advance(0);
+    fmt::print("after an hour: {} KiB more, and a rewind takes {} ms of CPU time\n", growth >> 10,
+               (std::clock() - start) * 1000 / CLOCKS_PER_SEC);
+}
+
+TEST_F(SandboxTest, a_group_switches_to_a_share_group_and_back) {
+    press({"button:group-type:share"});
+    wait(90);
+    EXPECT_TRUE(texts().contains("Share group"));
+    EXPECT_GT(run().ledger().processed(), 80);
+    EXPECT_TRUE(run().ledger().harms().empty());
+
+    press({"button:drop-request", "node:consumer-1"});
+    for (int second = 0; second < 40 && score("duplicated") == 0; ++second) wait(1);
+    EXPECT_TRUE(texts().contains("A lock ended before its acknowledgment was stored.")) << texts();
+    EXPECT_TRUE(screen.sandbox().scenario_text().contains("share-consumer:"));
+    EXPECT_EQ(found_by(saved_report(), "lost-effect"), 0);
+
+    press({"button:group-type:consumer"});
+    wait(10);
+    EXPECT_FALSE(screen.sandbox().scenario_text().contains("share"));
+    EXPECT_GT(run().ledger().processed(), 5);
+}
+
+TEST_F(SandboxTest, a_phone_shows_the_locks_of_every_share_consumer) {
+    press({"button:group-type:share"});
+    for (int members = 2; members <= 4; ++members) {
+        press({"button:consumers:+"});
+        wait(20);
+        const auto list = screen.draw_upright(sim::scene::light_theme(), "en", 390);
+        const auto is_lock = [](const sim::scene::Item& item) {
+            return item.text.starts_with("Lock on") || item.text == "No locks";
+        };
+        EXPECT_EQ(std::ranges::count_if(list.items, is_lock), members);
+    }
+}
+
+TEST_F(SandboxTest, no_text_is_cut_in_either_language) {
+    press({"button:drop-response", "node:producer-1", "button:pause", "node:broker-2"});
+    for (int second = 0; second < 20; ++second) {
+        wait(1);
+        for (const char* language : {"en", "zh"})
+            for (const sim::scene::Item& item : picture(language).items)
+                EXPECT_TRUE(!item.text.ends_with("…") || item.text.contains("Save") ||
+                            item.text.contains("保存") || item.text.contains("alice") ||
+                            item.text == "Rebalancing…" || item.text == "再均衡中…" ||
+                            item.text == "Value…" || item.text == "值…")
+                    << item.text;
+    }
+}
+
+}  // namespace
+}  // namespace brokerscope::tests

@@ -1,0 +1,84 @@
+// A running sandbox keeps its own ledger. Once it has settled, that agrees with the account.
+
+#include "sim/session/recording.h"
+#include "tests/sim/screen/sandbox/player.h"
+#include "tests/support/pipeline_scenario.h"
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace sim::sandbox;
+using sim::Score;
+using sim::Scores;
+
+/// Sends and faults at random. Then every node gets back, and the cluster settles.
+Sandbox settled_sandbox(std::uint64_t seed) {
+    auto random = core::RandomStream::named(seed, "settled sandbox");
+    const auto from_1_to = [&](std::uint64_t most) {
+        return 1 + static_cast<int>(random.below(most));
+    };
+    Script script{.start = {.brokers = 3}, .seed = seed};
+    TopicSetup& topic = script.start.topics[0];
+    topic.groups = random.below(2) == 0 ? std::vector{2} : std::vector{1, 1};
+    topic.settings = {.partitions = from_1_to(2),
+                      .replication_factor = from_1_to(3),
+                      .acks = static_cast<Acks>(random.below(3)),
+                      .commit = static_cast<CommitMode>(random.below(3)),
+                      .sends_by_hand = true,
+                      .share_groups = random.below(4) == 0 ? 1 : 0};
+    topic.settings.idempotence = topic.settings.acks == Acks::all && random.below(2) == 0;
+    Sandbox sandbox(script);
+    const auto wait = [&](core::Duration time) {
+        sandbox.advance(time);
+        while (sandbox.is_catching_up()) sandbox.advance({});
+    };
+    wait(core::seconds(14));
+    const std::array nodes{"broker-1",   "broker-2",   "broker-3",
+                           "producer-1", "consumer-1", "consumer-2"};
+    std::set<std::string> hit;
+    for (int step = 0; step < 40; ++step) {
+        const std::string node = nodes.at(random.below(nodes.size()));
+        if (random.below(4) != 0)
+            sandbox.perform(Send{"producer-1", fmt::format("k{}", step % 3)});
+        else if (hit.erase(node) > 0)
+            sandbox.perform(Restart{node});
+        else if (!sandbox.perform(Strike{static_cast<Fault>(random.below(6)), node}))
+            hit.insert(node);
+        wait(core::milliseconds(std::array{1, 20, 300, 4000}.at(random.below(4))));
+    }
+    for (const std::string& node : hit) {
+        sandbox.perform(Restart{node});
+        wait(core::seconds(1));
+    }
+    // A JoinGroup request to a broker that lost power waits for max.poll.interval.ms.
+    wait(core::seconds(360));
+    return sandbox;
+}
+
+TEST(SandboxScore, equals_the_account_once_it_has_settled) {
+    std::int64_t harmed = 0;
+    for (const std::uint64_t seed : test::property_seeds(25)) {
+        const Sandbox sandbox = settled_sandbox(seed);
+        const std::string text = sandbox.scenario_text();
+        SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
+        const Scores live = sandbox.run().account(sandbox.deployment()).scores;
+        const auto saved = sim::Recording::make(sim::scenario::load(text, "saved.yaml").value());
+        // A scenario's producer needs a `send` entry, so the file has one more record at its end.
+        std::vector<sim::Harm> harms(saved->harms().begin(), saved->harms().end());
+        std::erase_if(harms, [&](const sim::Harm& harm) {
+            return harm.time > sandbox.live() - core::seconds(1) &&
+                   sandbox.run().ledger().record(harm.record) == nullptr;
+        });
+        const sim::HarmCounts listed = sim::count_harm(harms, core::trace::EventId{UINT64_MAX - 1});
+        EXPECT_EQ(live[Score::lost], listed.lost);
+        EXPECT_EQ(live[Score::duplicated], listed.duplicated);
+        EXPECT_EQ(live[Score::out_of_order], listed.out_of_order);
+        EXPECT_EQ(live[Score::failed], listed.failed + listed.dropped);
+        EXPECT_EQ(live[Score::acked] + 1, saved->report().counts.acked);
+        harmed += listed.any() ? 1 : 0;
+    }
+    EXPECT_GT(harmed, 3);
+}
+
+}  // namespace
+}  // namespace brokerscope::tests

@@ -1,5 +1,0 @@
-brokerscope_test(sim/tell/scene
-    SOURCES disk_test.cpp event_sentence_test.cpp figure_chart_test.cpp lag_test.cpp logs_test.cpp
-            ownership_test.cpp record_label_test.cpp space_time_test.cpp text_metrics_test.cpp theme_test.cpp
-            timeline_test.cpp
-    DEPENDS sim/tell/scene sim/tell/export sim/session sim/judge/view sim/scenario sim/judge/trace)
