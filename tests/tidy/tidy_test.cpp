@@ -120,6 +120,12 @@ TEST(Tidy, no_file_outgrows_one_idea) {
         EXPECT_LE(file.lines.size(), 600u) << file.path;
 }
 
+TEST(Tidy, a_large_module_has_subfolders) {
+    std::map<std::string, int> sources;
+    for (const SourceFile& file : product()) ++sources[file.path.substr(0, file.path.rfind('/'))];
+    for (const auto& [folder, count] : sources) EXPECT_LE(count, 40) << folder;
+}
+
 TEST(Tidy, no_function_outgrows_a_screen) {
     // A body opens at the end of a line that closes a parameter list; it ends where its brace
     // closes.
