@@ -19,6 +19,7 @@ using testing::Pair;
 
 constexpr std::string_view old_text = R"(
 scenario: old
+title: old
 cluster:
   brokers: 2
   config: {num.partitions: 4, default.replication.factor: 2, offsets.topic.replication.factor: 3}
@@ -60,6 +61,7 @@ TEST(Upgrade, of_release_0_2_0_lowers_the_replication_factor_of_internal_topics)
 TEST(Upgrade, of_release_0_2_0_keeps_a_brokers_own_settings_from_its_controller) {
     const std::string text = R"(
 scenario: combined
+title: combined
 cluster:
   brokers: [{id: 1, config: {unclean.leader.election.enable: true, num.io.threads: 2}}]
   controllers: {combined: 1}
@@ -97,16 +99,21 @@ std::map<std::string, std::int64_t> records_in(const Recording& run) {
 TEST(Upgrade, gives_a_rerun_the_records_of_the_stored_trace) {
     for (const char* sample :
          {"inputs/files/old-defaults", "inputs/files/lowered-factor-0.2.0",
-          "inputs/files/below-min-isr-0.2.0", "compat/7c202b3/unclosed-quote",
-          "compat/7c202b3/compaction-tombstone", "compat/7c202b3/kcat",
-          "compat/9b65f67/recordings/librdkafka-transactions", "compat/9b65f67/traces/quorum",
-          "compat/4fb680f/recordings/logins-and-share-group",
+          "compat/7c202b3/unclosed-quote", "compat/7c202b3/compaction-tombstone",
+          "compat/7c202b3/kcat", "compat/9b65f67/recordings/librdkafka-transactions",
+          "compat/9b65f67/traces/quorum", "compat/4fb680f/recordings/logins-and-share-group",
           "compat/4d70437/recordings/transactions", "compat/4d70437/traces/sandbox"}) {
         const auto stored =
             Recording::of(open_run(source_path("tests/") + sample + ".trace").value());
         const auto again = Recording::make(stored->scenario());
         EXPECT_EQ(records_in(*again), records_in(*stored)) << sample;
     }
+}
+
+TEST(Upgrade, leaves_a_trace_its_events_where_the_engine_was_corrected) {
+    const Report stored =
+        judge(open_run(source_path("tests/inputs/files/below-min-isr-0.2.0.trace")).value());
+    EXPECT_EQ(stored.counts.processed, 2) << "on Kafka, and today, its group cannot start";
 }
 
 TEST(Upgrade, of_a_trace_is_that_of_its_release) {
