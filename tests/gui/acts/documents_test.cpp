@@ -109,8 +109,8 @@ TEST_F(Documents, a_lesson_becomes_a_document_that_is_kept_without_a_file) {
     lines({"type example.org", "expect #at=", "expect &text=", "key Escape"});
     window.activateWindow();
     window.editing().setKeeps(true);
-    lines(
-        {"key Ctrl+Return", "key End", "seek 20s", "menu node:shop send", "open life-of-a-record"});
+    window.commands().find(u"continue"_s)->trigger();
+    lines({"wait idle", "key End", "seek 20s", "menu node:shop send", "open life-of-a-record"});
     const QString kept = workspace.settings().text(u"recent"_s).section(u'\n', 0, 0);
     line(u"open "_s + kept);
     EXPECT_EQ(workspace.recording().report().counts.sent, 6);
