@@ -118,7 +118,8 @@ bool has_booted(const Run& run) {
 void complain_of_deviation(const ToRun& what, Run& run) {
     if (!what.stored) return;
     TraceReader again = run.recorder().reader();
-    if (const auto other = deviation(*what.stored, again)) report_problem(sentence(*other));
+    if (const auto other = deviation(*what.stored, again))
+        report_problem(sentence(what.stored->header, *other));
 }
 
 int export_pcap(const ExportOptions& options) {

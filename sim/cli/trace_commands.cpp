@@ -7,6 +7,7 @@
 #include "sim/judge/trace/event_text.h"
 #include "sim/picture/scene/sentences/event_sentence.h"
 #include "sim/scenario/format/forms.h"
+#include "sim/session/journal.h"
 #include "sim/session/replay.h"
 #include "sim/session/version.h"
 
@@ -165,13 +166,18 @@ int replay(const Common& common, const std::string& path) {
     exit_immediately_on_interruption();
     const auto stored = read_intact_trace(path);
     if (!stored) return stored.error();
-    const auto outcome = sim::replay(*stored, [] { return !was_interrupted(); });
+    // Opening such a recording has already run it again, and a rerun says nothing about itself.
+    const bool has_events = has_recorded_events(stored->trace.header);
+    const auto outcome = has_events ? sim::replay(*stored, [] { return !was_interrupted(); })
+                                    : Replay{.is_partial = true};
     if (!outcome) return exit_interrupted;
-    if (!stored->is_by_this_product() && !outcome->is_exact) name_product(*stored, *outcome);
+    if (has_events && !stored->is_by_this_product() && !outcome->is_exact)
+        name_product(*stored, *outcome);
     if (common.json)
         print(in_json(*outcome));
     else if (outcome->difference || !common.quiet)
-        print(in_words(*outcome));
+        print(has_events ? in_words(*outcome)
+                         : "replay ran the recorded requests, but has no events to compare with\n");
     return outcome->difference ? exit_not_as_expected : exit_ok;
 }
 

@@ -22,7 +22,9 @@ namespace brokerscope::sim {
 namespace {
 
 constexpr std::string_view journal_key = "journal";
+constexpr std::string_view journal_version = "2";
 constexpr std::string_view unfinished_key = "unfinished";
+constexpr std::string_view no_events_key = "no-events";
 /// Type, length and checksum (trace_file.h).
 constexpr std::size_t block_header_bytes = 9;
 /// Describing the clients copies the scenario, which is too slow for every request.
@@ -57,6 +59,13 @@ std::string repeat(const std::vector<StampedGuestInput>& inputs, Run& run) {
     return {};
 }
 
+/// Without the clients and topics that were appended later, because the inputs create them again.
+TraceHeader header_at_start(TraceHeader header) {
+    const HeaderPairs::value_type last(journal_key, journal_version);
+    header.more.erase(std::ranges::find(header.more, last), header.more.end());
+    return header;
+}
+
 /// Runs the inputs again, and then ends the run as a server does.
 std::expected<LoadedTrace, std::string> run_again(const LoadedTrace& journal,
                                                   const std::string& path) {
@@ -67,7 +76,7 @@ std::expected<LoadedTrace, std::string> run_again(const LoadedTrace& journal,
         return std::unexpected("its server was killed, and what it left is damaged");
     const std::vector<StampedGuestInput> inputs = std::exchange((*outside)->inputs, {});
     (*outside)->before = std::make_shared<scenario::Scenario>(*scenario);
-    add_guests(journal.header, *scenario);
+    add_guests(header_at_start(journal.header), *scenario);
     scenario->came.outside = *outside;
     Run run(*std::move(scenario), {.keep_inputs = true});
     run.run_until(core::Instant{0});
@@ -120,8 +129,8 @@ std::expected<LoadedTrace, std::string> recording_of(LoadedTrace journal, const 
 
 std::expected<std::unique_ptr<Journal>, std::string> Journal::begin(const std::string& path,
                                                                     TraceHeader header, Run& run) {
-    header.more.emplace_back(journal_key, "2");
     describe_guests(*run.scenario().came.outside, run.scenario(), header);
+    header.more.emplace_back(journal_key, journal_version);  // last: see header_at_start
     WholeFile beginning(path, WholeFile::Access::owner_only);
     (void)beginning.write(trace_beginning(header));
     if (const auto written = beginning.finish(); !written) return std::unexpected(written.error());
@@ -203,10 +212,12 @@ std::expected<LoadedTrace, std::string> load_trace_or_journal(const std::string&
     const auto bytes = read_input_file(path);
     if (!bytes) return std::unexpected("cannot read: " + bytes.error());
     auto journal = read_trace(core::as_bytes(*bytes));
-    if (!journal || std::erase_if(journal->header.more, is_journal_key) == 0) return journal;
+    if (!journal || std::ranges::none_of(journal->header.more, is_journal_key)) return journal;
     const std::optional<TraceDamage> damage = std::exchange(journal->damage, std::nullopt);
+    if (journal->store->size() == 0) journal->header.more.emplace_back(no_events_key, "");
     auto trace = recording_of(*std::move(journal), path);
     if (!trace) return trace;
+    std::erase_if(trace->header.more, is_journal_key);
     // No journal has a footer. It is damaged if what cannot be read may have held an input.
     if (damage && bytes->size() - damage->offset >= block_header_bytes) trace->damage = damage;
     trace->header.more.emplace_back(unfinished_key,
@@ -214,14 +225,23 @@ std::expected<LoadedTrace, std::string> load_trace_or_journal(const std::string&
     return trace;
 }
 
+bool has_recorded_events(const TraceHeader& header) {
+    return std::ranges::count(header.more, no_events_key, &HeaderPairs::value_type::first) == 0;
+}
+
 std::string unfinished_notice(const TraceHeader& header) {
+    const std::string rerun =
+        has_recorded_events(header)
+            ? ""
+            : fmt::format(" It has no events, so {} has run those requests again.",
+                          this_product().product);
     for (const auto& [key, offset] : header.more)
         if (key == unfinished_key)
             return fmt::format(
                 "the recording is incomplete: it is cut off at byte {}, because its server was "
                 "killed, is still running or could not write. Results cover only the requests up "
-                "to there.",
-                offset);
+                "to there.{}",
+                offset, rerun);
     return {};
 }
 

@@ -65,6 +65,9 @@ private:
 /// its final read. Otherwise it has the stored events. Damage to the journal is damage to it.
 std::expected<LoadedTrace, std::string> load_trace_or_journal(const std::string& path);
 
+/// False if the trace was made from a journal that has only inputs, by running them again.
+bool has_recorded_events(const TraceHeader& header);
+
 /// Empty, unless the trace was made from a journal: then a sentence that says what it may lack.
 std::string unfinished_notice(const TraceHeader& header);
 

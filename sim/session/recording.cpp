@@ -54,7 +54,7 @@ std::shared_ptr<const Recording> Recording::act(const Recording& base, core::Ins
     std::string notice;
     if (base.file() != nullptr)
         if (const auto other = deviation(*base.file(), session->reader(), moment))
-            notice = sentence(*other);
+            notice = sentence(base.file()->header, *other);
     const bool is_known = has_instances_for(base.scenario(), action);
     session->edit(std::move(action), std::move(end));
     if (!is_known) {

@@ -1,5 +1,6 @@
 #include "sim/session/replay.h"
 
+#include "core/base/printable.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/files/trace_difference.h"
 #include "sim/run/run.h"
@@ -89,7 +90,10 @@ std::optional<Replay::Difference> deviation(const LoadedTrace& stored, TraceRead
     return in_words(recorded, again, *comparison.difference);
 }
 
-std::string sentence(const Replay::Difference& difference) {
+std::string sentence(const TraceHeader& stored, const Replay::Difference& difference) {
+    if (const std::string own = this_product().product; stored.product != own)
+        return fmt::format("this is a rerun by {}, which differs from the run that {} recorded.",
+                           own, core::printable(stored.product));
     return fmt::format(
         "the rerun differs from the recorded run. Recorded: {}. Rerun: {}.",
         difference.recorded.empty() ? "no more events" : '"' + difference.recorded + '"',

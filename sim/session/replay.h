@@ -36,6 +36,6 @@ std::optional<Replay> replay(const StoredRun& stored, const std::function<bool()
 std::optional<Replay::Difference> deviation(const LoadedTrace& stored, TraceReader& again,
                                             core::Instant until = core::Instant::never());
 /// `deviation` as a sentence for a person who sees the new run in place of the stored one.
-std::string sentence(const Replay::Difference& difference);
+std::string sentence(const TraceHeader& stored, const Replay::Difference& difference);
 
 }  // namespace brokerscope::sim

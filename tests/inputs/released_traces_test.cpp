@@ -18,7 +18,8 @@ TEST_F(ReleasedTraces, replay_and_export_say_that_this_release_runs_them_differe
         EXPECT_THAT(replay.text, HasSubstr("the trace is intact")) << name;
         const Output exported = run("export " + trace + " --to pcap --out a.pcap");
         EXPECT_EQ(exported.exit, 0) << name << ": " << exported.text;
-        EXPECT_THAT(exported.text, HasSubstr("the rerun differs")) << name;
+        EXPECT_THAT(exported.text, HasSubstr("differs from the run that brokerscope 0.1.0"))
+            << name;
     }
 }
 
