@@ -355,7 +355,7 @@ private:
             note_ignored_settings(ignored, diagnostics_);
         validate(document, scenario_shape, diagnostics_);
         check_compared(document, variant);
-        upgrade_scenario(document, options_.stored_by);
+        upgrade_scenario(document, options_.stored_by, diagnostics_);
         Scenario scenario = resolve(document, diagnostics_);
         for (Diagnostic& doubt : doubts_) diagnostics_.blame(doubt.place, std::move(doubt.message));
         return scenario;
@@ -404,8 +404,9 @@ std::optional<Node> parse_fault(std::string_view entry, Diagnostics& diagnostics
 
 std::expected<Fault, Diagnostics> load_fault(std::string_view entry, Scenario running) {
     Diagnostics diagnostics({"a fault"});
-    const std::optional<Node> list = parse_fault(entry, diagnostics);
+    std::optional<Node> list = parse_fault(entry, diagnostics);
     if (!list) return std::unexpected(std::move(diagnostics));
+    upgrade_faults(*list, diagnostics);
     const ShapedValue view(&*list, shape_of_faults(), list->place);
     read_later_topics(view, running.cluster, diagnostics);
     const DeclaredNames names(running, diagnostics);

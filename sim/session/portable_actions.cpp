@@ -5,11 +5,21 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <optional>
 
 namespace brokerscope::sim {
 
 namespace {
+
+/// The place of the event that starts the main phase. Triggers count their matches from there.
+std::size_t start_of_main_phase(TraceReader& trace) {
+    std::size_t place = trace.lower_bound(core::Instant{0});
+    while (place < trace.size() &&
+           !std::holds_alternative<trace::RunPhase>(trace.at(place).payload))
+        ++place;
+    return place;
+}
 
 /// Where the message was sent, if that was in the main phase and a fault has affected it since.
 std::optional<std::size_t> place_of_sending(TraceReader& trace, trace::MessageId message) {
@@ -46,8 +56,7 @@ std::int64_t count_alike(TraceReader& trace, const trace::Message& message, std:
     return count;
 }
 
-void name_by_meaning(scenario::Fault& fault, const scenario::Scenario& scenario,
-                     TraceReader& trace) {
+void name_message(scenario::Fault& fault, const scenario::Scenario& scenario, TraceReader& trace) {
     const auto* at = std::get_if<scenario::AtInstant>(&fault.trigger);
     const auto number = scenario::message_number(fault.action);
     const auto place = at != nullptr && number ? place_of_sending(trace, *number) : std::nullopt;
@@ -75,20 +84,56 @@ void name_by_meaning(scenario::Fault& fault, const scenario::Scenario& scenario,
         fault.action.what);
 }
 
+/// Clients emit all of these, and no timer adds one, so their order survives a change of timing.
+bool is_landmark(const trace::Payload& payload) {
+    return std::holds_alternative<trace::RecordSent>(payload) ||
+           std::holds_alternative<trace::BatchSent>(payload) ||
+           std::holds_alternative<trace::BatchAcknowledged>(payload) ||
+           std::holds_alternative<trace::RecordPolled>(payload) ||
+           std::holds_alternative<trace::RecordEffect>(payload);
+}
+
+/// An action comes 1 ns after the cursor. An event at a whole millisecond does not count: the
+/// scenario's own schedule has put it there, in every release.
+bool follows_an_event(TraceReader& trace, core::Instant action) {
+    const core::Instant cursor = action - core::nanoseconds(1);
+    return cursor.ns % core::milliseconds(1).ns != 0 &&
+           trace.lower_bound(cursor) < trace.lower_bound(action);
+}
+
+void name_landmark(scenario::Fault& fault, const scenario::Scenario& scenario, TraceReader& trace,
+                   Relative relative) {
+    const auto* at = std::get_if<scenario::AtInstant>(&fault.trigger);
+    if (at == nullptr || (relative == Relative::on_events && !follows_an_event(trace, at->at)))
+        return;
+    std::map<std::size_t, std::int64_t> counts;
+    std::optional<trace::Event> last;
+    const std::size_t end = trace.lower_bound(at->at);
+    for (std::size_t place = start_of_main_phase(trace); place < end; ++place)
+        if (const trace::Event& event = trace.at(place); is_landmark(event.payload)) {
+            ++counts[event.payload.index()];
+            last = event;
+        }
+    if (!last) return;
+    const std::size_t kind = last->payload.index();
+    const auto named = scenario::load_fault(
+        fmt::format("{{after: {{{}: {{}}, nth: {}, by: {}ns}}, do: {{heal: all}}}}",
+                    trace::kind_names[kind], counts[kind], (at->at - last->time).ns),
+        scenario);
+    ASSERT(named.has_value());
+    fault.trigger = named->trigger;
+}
+
 }  // namespace
 
 std::vector<scenario::Fault> portable(std::vector<scenario::Fault> faults,
-                                      const scenario::Scenario& scenario, TraceReader trace) {
-    for (scenario::Fault& fault : faults) name_by_meaning(fault, scenario, trace);
+                                      const scenario::Scenario& scenario, TraceReader trace,
+                                      Relative relative) {
+    for (scenario::Fault& fault : faults) {
+        name_message(fault, scenario, trace);
+        name_landmark(fault, scenario, trace, relative);
+    }
     return faults;
-}
-
-std::size_t start_of_main_phase(TraceReader& trace) {
-    std::size_t place = trace.lower_bound(core::Instant{0});
-    while (place < trace.size() &&
-           !std::holds_alternative<trace::RunPhase>(trace.at(place).payload))
-        ++place;
-    return place;
 }
 
 }  // namespace brokerscope::sim

@@ -17,8 +17,7 @@ namespace brokerscope::sim::lesson {
 
 namespace {
 
-/// The kinds of landmark, after their letters in `old_lab_timelines`. Clients emit them all, and no
-/// timer adds one.
+/// The kinds of landmark, after their letters in `old_lab_timelines`.
 constexpr std::array<std::pair<char, std::string_view>, 5> landmark_kinds{
     {{'s', trace::RecordSent::kind_name},
      {'b', trace::BatchSent::kind_name},
@@ -55,18 +54,6 @@ private:
     std::map<std::string, std::int64_t> counts_;
 };
 
-Landmarks landmarks_in(const Recording& run) {
-    Landmarks found;
-    TraceReader reader(run.store());
-    for (std::size_t place = start_of_main_phase(reader); place < reader.size(); ++place) {
-        const trace::Event& event = reader.at(place);
-        for (const auto& [letter, kind] : landmark_kinds)
-            if (kind == trace::kind_names[event.payload.index()])
-                found.add({fmt::format("{}: {{}}", kind), event.time});
-    }
-    return found;
-}
-
 Landmark old_landmark(const std::string& word, core::Instant previous) {
     const std::size_t plus = word.find('+');
     const auto number = [&](std::size_t from, std::size_t to) {
@@ -76,7 +63,7 @@ Landmark old_landmark(const std::string& word, core::Instant previous) {
         return {fmt::format("message.sent: {{api: Produce, kind: {}}}",
                             word.starts_with('q') ? "request" : "response"),
                 previous + core::Duration{number(plus + 1, word.size())}, number(1, plus)};
-    const auto* kind = std::ranges::find_if(
+    const auto kind = std::ranges::find_if(
         landmark_kinds, [&](const auto& one) { return word.starts_with(one.first); });
     ASSERT(kind != landmark_kinds.end());
     return {fmt::format("{}: {{}}", kind->second),
@@ -131,14 +118,10 @@ std::string without_number(std::string action, std::string_view number) {
 }  // namespace
 
 std::vector<std::string> answer_actions(const Recording& run) {
-    const Landmarks landmarks = landmarks_in(run);
     std::vector<std::string> actions;
-    for (const scenario::Fault& edit : run.portable_edits()) {
-        const auto* at = std::get_if<scenario::AtInstant>(&edit.trigger);
-        const Landmark* landmark = at != nullptr ? landmarks.before(at->at) : nullptr;
-        actions.push_back(landmark != nullptr ? after(*landmark, at->at, to_yaml(edit))
-                                              : to_yaml(edit));
-    }
+    for (const scenario::Fault& edit :
+         portable(run.edits(), run.scenario(), TraceReader(run.store()), Relative::always))
+        actions.push_back(to_yaml(edit));
     return actions;
 }
 

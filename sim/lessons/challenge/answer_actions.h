@@ -2,8 +2,7 @@
 // The actions of a lab answer, in a form that does not depend on a release's timing.
 //
 // A student crashes a consumer right after its third charge. One microsecond earlier is another
-// answer, so the file does not state a time but a *landmark*: the latest step of a record before
-// the action, and how much later the action came.
+// answer, so the file states every action relative to a landmark (portable_actions.h).
 
 #include "sim/session/recording.h"
 

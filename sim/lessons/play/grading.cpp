@@ -22,8 +22,14 @@ std::string why_missed(const Lesson& lab, std::uint64_t variant, Moves moves,
     const auto attempt = replay(lab_variant(lab, variant), moves, [](double) { return true; });
     if (!attempt) return "it does not replay: " + attempt.error();
     if (attempt->judged.reached) return {};
+    const bool has_old_times = std::ranges::any_of(
+        moves.actions, [](const std::string& action) { return action.contains(", step: "); });
     for (const Finding& finding : attempt->judged.goal)
-        if (!finding.holds) return goal_words(finding, language);
+        if (!finding.holds)
+            return goal_words(finding, language) +
+                   (has_old_times ? " (the answer has the timing of an earlier release, so confirm "
+                                    "this with that release)"
+                                  : "");
     return "it uses more actions, or other targets, than the lab allows";
 }
 

@@ -315,7 +315,7 @@ constexpr Key fault_keys[] = {
      &fault_time_shape,
      {},
      "inject the fault at this time, or at a time drawn from the seed"},
-    {"step", &step_shape, {}, "only in files of release 0.4.0 and earlier; it has no effect"},
+    {"step", &step_shape, {}, "only in files of release 0.4.0 and earlier: marks a saved action"},
     {"when", &when_shape, {}, "inject the fault at the nth matching event"},
     {"after", &after_shape, {}, "inject the fault some time after the nth matching event"},
     {"every", &latency_shape, {}, "inject the fault repeatedly, at this interval"},

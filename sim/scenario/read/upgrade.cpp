@@ -2,6 +2,7 @@
 
 #include "core/config/config_table.h"
 #include "core/config/share_config.h"
+#include "sim/scenario/format/forms.h"
 #include "sim/scenario/read/readers.h"
 #include "sim/scenario/settings/role_settings.h"
 
@@ -168,10 +169,35 @@ void remove_shown_factors(Node& config) {
     });
 }
 
+bool names_a_message(const Node& action) {
+    return std::ranges::any_of(
+        action.entries, [](const Entry& one) { return one.value.find("message") != nullptr; });
+}
+
 }  // namespace
 
-void upgrade_scenario(Node& document, std::int64_t release) {
+void upgrade_faults(Node& faults, Diagnostics& diagnostics) {
+    // Each complete ApiVersions exchange that led to an event delays it by 393 ns. In the library,
+    // that adds up to 1.2 µs at most, while a message takes 500 µs.
+    constexpr core::Duration delay_since = core::microseconds(3);
+    for (Node& fault : faults.items) {
+        const Node* const at = fault.find("at");
+        const Node* const action = fault.find("do");
+        const auto time = at != nullptr ? parse_instant(at->scalar) : std::nullopt;
+        if (!time || action == nullptr || fault.find("step") == nullptr) continue;
+        // An action on a message waits for it, but must not come after its arrival.
+        if (!names_a_message(*action))
+            set(fault, "at", to_string(*time + delay_since - core::Instant{0}));
+        diagnostics.remark(fault.place,
+                           "an earlier release saved this action, and its runs had slightly "
+                           "different timing. If the action must follow a certain event, replace "
+                           "`at` and `step` with `after`; otherwise delete `step`");
+    }
+}
+
+void upgrade_scenario(Node& document, std::int64_t release, Diagnostics& diagnostics) {
     if (document.kind != Node::Kind::map) return;
+    if (Node* const faults = document.find("faults")) upgrade_faults(*faults, diagnostics);
     const ShapedValue view(&document, scenario_shape, document.place);
     if (view["behavior.level"].in_file()) release = view["behavior.level"].integer();
     if (Node* const cluster = document.find("cluster");

@@ -1,4 +1,4 @@
-// A saved action on a message finds that message again, whatever the timing of the run.
+// A saved action finds its message or its event again, whatever the timing of the run.
 
 #include "sim/scenario/load.h"
 #include "sim/screen/actions/acts_parts.h"
@@ -74,6 +74,48 @@ TEST(PortableActions, the_saved_run_is_the_same_whichever_message_was_lost) {
         ASSERT_EQ(Recording::make(scenario::load(saved, "a").value())->hash(), acted->hash())
             << saved;
     }
+}
+
+/// Up to the end of the main phase, after which a crashed consumer restarts.
+std::vector<core::Instant> charges_in(const Recording& run) {
+    std::vector<core::Instant> times;
+    TraceReader reader(run.store());
+    const std::size_t end = reader.lower_bound(core::Instant{} + core::seconds(2));
+    for (std::size_t place = 0; place < end; ++place)
+        if (const trace::Event& event = reader.at(place);
+            std::holds_alternative<trace::RecordEffect>(event.payload))
+            times.push_back(event.time);
+    return times;
+}
+
+const scenario::Action crash_billing{scenario::Crash{{{.name = "billing"}}}};
+
+TEST(PortableActions, an_action_on_an_event_stays_right_after_that_event) {
+    const auto plain = shop_with("[{at: 2s, do: {disk.flush: broker-1}}]");
+    const std::string saved =
+        Recording::act(*plain, charges_in(*plain).at(2), crash_billing)->save();
+    EXPECT_THAT(saved, HasSubstr("{after: {record.effect: {}, nth: 3, by: 1ns}, do: {crash: "));
+    for (const char* change :
+         {"seed=1", "cluster.network.latency=501us", "cluster.network.latency=2ms"})
+        EXPECT_THAT(
+            charges_in(*Recording::make(scenario::load(saved, "a", {.sets = {change}}).value())),
+            testing::SizeIs(3))
+            << change;
+}
+
+TEST(PortableActions, an_action_at_a_chosen_time_keeps_that_time) {
+    // The shop sends a record at the first of these.
+    for (const std::int64_t ns : {20'000'000, 123'456'789})
+        EXPECT_THAT(Recording::act(*shop_with("[]"), core::Instant{ns}, crash_billing)->save(),
+                    HasSubstr("{at: "));
+}
+
+// Release 0.4.0 saved this with the cursor on the first charge, which now comes 786 ns later.
+TEST(PortableActions, an_action_of_an_earlier_release_still_follows_its_event) {
+    const auto old = shop_with(
+        "[{at: 2s, do: {disk.flush: broker-1}}, {at: 8680075ns, step: 700, do: {crash: billing}}]");
+    EXPECT_THAT(charges_in(*old), testing::SizeIs(1));
+    EXPECT_THAT(old->scenario().remarks.lines, testing::Contains(HasSubstr("an earlier release")));
 }
 
 }  // namespace
