@@ -117,6 +117,7 @@ Run::~Run() = default;
 /// What was done to this run before, in its order.
 std::vector<OuterAct> Run::outer_acts() {
     std::vector<OuterAct> acts;
+    acts.reserve(options_.edits.size());
     for (const scenario::Fault& edit : options_.edits)
         acts.push_back({std::get<scenario::AtInstant>(edit.trigger).at,
                         [this, &edit] { injector_->act(edit); }});

@@ -14,7 +14,6 @@ namespace brokerscope::test {
 namespace {
 
 using nlohmann::json;
-using testing::HasSubstr;
 
 const std::string samples = source_path("tests/compat/7c202b3/");
 

@@ -1,6 +1,9 @@
-// Includes every header that docs/reference/library.md lists, and runs a scenario through them.
+// Runs a scenario through the library. A generated second source includes every header that
+// docs/reference/library.md lists.
 
-#include "documented_headers.h"
+#include "sim/run/run.h"
+#include "sim/scenario/load.h"
+#include "sim/session/session.h"
 
 int main(int argc, char** argv) {
     using namespace brokerscope;

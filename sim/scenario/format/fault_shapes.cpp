@@ -14,7 +14,7 @@ using Words = std::string_view;
 
 const Shape node_shape{.what = "a node", .scalar = Form::node};
 /// A node, several, or one with more to say of it.
-constexpr Shape on_nodes(std::span<const Key> keys) {
+constexpr Shape on_nodes(std::span<const Key> keys) noexcept {
     return {.what = "a node, or a list of nodes",
             .scalar = Form::node,
             .item = &node_shape,

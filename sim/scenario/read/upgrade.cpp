@@ -127,9 +127,10 @@ void state_client_defaults(Node& document, const ShapedValue& view, const Cluste
             set_unless_written(producer, "partitioner", "murmur2_random");
         }
         if (!client.consumer) continue;
+        const Settings& consumer = client.consumer->config;
         for (const char* name : {"allow.auto.create.topics", "check.crcs", "isolation.level",
                                  "partition.assignment.strategy"})
-            if (client.consumer->config.contains(name))
+            if (consumer.contains(name))
                 set_unless_written(
                     map_in(written, "consumer"), name,
                     core::find_config(core::ConfigRole::consumer, name)->default_text);

@@ -116,7 +116,7 @@ std::vector<std::string> take_as_before(Settings& settings, core::ConfigRole rol
             fmt::format("max.in.flight.requests.per.connection: with a value of {}, a Kafka 4 "
                         "producer fails to start unless enable.idempotence is false; this producer "
                         "runs without idempotence, as in Kafka 3.9",
-                        *in_flight));
+                        in_flight.value_or(0)));
     }
     const auto commits = settings.find("enable.auto.commit");
     if (role == core::ConfigRole::consumer && !settings.contains("group.id") &&

@@ -88,12 +88,12 @@ std::vector<core::Instant> charges_in(const Recording& run) {
     return times;
 }
 
-const scenario::Action crash_billing{scenario::Crash{{{.name = "billing"}}}};
+scenario::Action crash_billing() { return {scenario::Crash{{{.name = "billing"}}}}; }
 
 TEST(PortableActions, an_action_on_an_event_stays_right_after_that_event) {
     const auto plain = shop_with("[{at: 2s, do: {disk.flush: broker-1}}]");
     const std::string saved =
-        Recording::act(*plain, charges_in(*plain).at(2), crash_billing)->save();
+        Recording::act(*plain, charges_in(*plain).at(2), crash_billing())->save();
     EXPECT_THAT(saved, HasSubstr("{after: {record.effect: {}, nth: 3, by: 1ns}, do: {crash: "));
     for (const char* change :
          {"seed=1", "cluster.network.latency=501us", "cluster.network.latency=2ms"})
@@ -106,7 +106,7 @@ TEST(PortableActions, an_action_on_an_event_stays_right_after_that_event) {
 TEST(PortableActions, an_action_at_a_chosen_time_keeps_that_time) {
     // The shop sends a record at the first of these.
     for (const std::int64_t ns : {20'000'000, 123'456'789})
-        EXPECT_THAT(Recording::act(*shop_with("[]"), core::Instant{ns}, crash_billing)->save(),
+        EXPECT_THAT(Recording::act(*shop_with("[]"), core::Instant{ns}, crash_billing())->save(),
                     HasSubstr("{at: "));
 }
 
