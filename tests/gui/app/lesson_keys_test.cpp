@@ -366,7 +366,8 @@ TEST_F(LessonKeys, titles_over_two_pictures_are_in_the_language_of_the_window) {
 
 TEST_F(LessonKeys, a_remote_leads_a_class_through_every_lesson) {
     window.showStartPage();
-    lines({"wait idle", "key P"});
+    lines({"wait idle"});
+    window.commands().find(u"presenter"_s)->trigger();
     ASSERT_TRUE(workspace.presenter());
     for (const char* lesson : {"life-of-a-record", "once-or-twice", "who-is-in-sync"}) {
         line(u"lesson "_s + QString::fromLatin1(lesson));
