@@ -1,9 +1,14 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(brokerscope VERSION 0.5.0 LANGUAGES CXX)
+
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+    message(FATAL_ERROR "Brokerscope needs GCC 16 or later, but found ${CMAKE_CXX_COMPILER_VERSION}.")
+endif()
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and the scan would read every source twice
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 
@@ -68,9 +73,7 @@ if(BROKERSCOPE_GATHER AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(brokerscope_flags INTERFACE --param=ggc-min-heapsize=900000)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-    # libstdc++ 12 itself uses what C++17 deprecated, inside std::stable_sort.
-    target_compile_options(brokerscope_flags INTERFACE
-        -Wno-missing-designated-field-initializers -Wno-deprecated-declarations)
+    target_compile_options(brokerscope_flags INTERFACE -Wno-missing-designated-field-initializers)
 endif()
 if(EMSCRIPTEN)
     # There, size_t has 32 bits. The native build reports the other conversions.
@@ -80,11 +83,6 @@ if(BROKERSCOPE_WERROR)
     target_compile_options(brokerscope_flags INTERFACE -Werror)
     # A newer library may deprecate what Debian's version needs; that must not stop a user's build.
     target_compile_options(brokerscope_flags INTERFACE -Wno-error=deprecated-declarations)
-    if(BROKERSCOPE_GATHER AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-        # g++ 12 takes a moved std::string or std::expected for an overflow, depending on what it inlines.
-        target_compile_options(brokerscope_flags INTERFACE -Wno-error=array-bounds
-            -Wno-error=maybe-uninitialized -Wno-error=restrict -Wno-error=stringop-overflow)
-    endif()
 endif()
 if(BROKERSCOPE_SANITIZE)
     target_compile_options(brokerscope_flags INTERFACE

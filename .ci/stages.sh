@@ -11,7 +11,7 @@ begin_stages() {
 
 end_stages() {
     wait
-    /usr/bin/python3 -B .ci/summary.py "$BROKERSCOPE_RESULTS" "$SECONDS" || exit 1
+    python3 -B .ci/summary.py "$BROKERSCOPE_RESULTS" "$SECONDS" || exit 1
     exit "$1"
 }
 

@@ -8,7 +8,7 @@
 # From the bottom up. Each layer has a pattern for its folders, and a kind of precompiled headers.
 set(layers core world run tools)
 set(layer_folders "^core/" "^sim/(platform|language|scenario|events|world)" "^sim/(judge|tell|picture|run|session)"
-                  "^sim/(explain|search|audit|serve|crash_test|screen/(actions|playback)|lessons)")
+                  "^sim/(explain|search|audit|serve|crash_test|screen/(actions|playback|problems)|lessons)")
 set(layer_headers product product sim sim)
 set(sources_per_object 45)  # a compiler then stays below 2.5 GiB
 

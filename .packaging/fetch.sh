@@ -6,30 +6,17 @@
 # build links, so both builds compress a batch to the same bytes. With `portable`, it installs the sources
 # for the portable builds instead.
 set -euo pipefail
-# shellcheck source=.ci/tool_cache.sh
-source "$(dirname "$0")/../.ci/tool_cache.sh"
+# shellcheck source=.ci/toolchain.sh
+source "$(dirname "$0")/../.ci/toolchain.sh"
 tools=$1
 emscripten_version=4.0.9
 libraries=(fmtlib libzstd lz4 re2 snappy sqlite3 yaml-cpp zlib)
 
-fetch_emscripten() {
-    local installer
-    installer=$(command -v micromamba || command -v mamba || command -v conda) || {
-        cat >&2 <<TEXT
-dev: the web build needs Emscripten $emscripten_version from conda-forge, and micromamba to install it.
-Install micromamba (https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html),
-mamba or conda, and run ./dev web again.
-TEXT
-        exit 1
-    }
-    echo "installing: Emscripten $emscripten_version (2 GB) into $1" >&2
-    "$installer" create --yes --quiet --prefix "$1" --override-channels \
-        --channel conda-forge "emscripten=$emscripten_version" >/dev/null
-}
-
 # apt gets its own lists here, so the system needs no deb-src entry and stays as it is.
 fetch_sources() {
-    local work=$1 name mirror
+    local work=$1 name mirror python
+    .ci/install python .packaging/web/requirements.txt "$tools/web-python"
+    python=$(realpath "$tools/web-python")/bin/python
     # shellcheck disable=SC2016  # apt expands this variable
     mirror=${DEBIAN_MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' \
         'Codename: bookworm' | sort -u | head -n 1)}
@@ -53,7 +40,7 @@ fetch_sources() {
     mkdir "$work/sqlite3/made"
     make --silent -C "$work/sqlite3/made" -f ../main.mk TOP=.. BCC=cc sqlite3.c >/dev/null 2>&1
     for name in casefold groups; do
-        (cd "$work/re2/re2" && /usr/bin/python3 -B "make_unicode_$name.py" >"unicode_$name.cc")
+        (cd "$work/re2/re2" && "$python" -B "make_unicode_$name.py" >"unicode_$name.cc")
     done
     perl "$work/re2/re2/make_perl_groups.pl" >"$work/re2/re2/perl_groups.cc"
     rm -rf "$work/apt"
@@ -66,5 +53,5 @@ if [ "${2:-}" = portable ]; then
     cached_tool portable-sources "$key" "$tools/portable-sources" fetch_sources
     exit
 fi
-cached_tool emscripten "$emscripten_version" "$tools/emscripten" fetch_emscripten
+cached_tool emscripten "$emscripten_version" "$tools/emscripten" conda_forge "emscripten=$emscripten_version"
 cached_tool web-sources "${libraries[*]} $(declare -f fetch_sources)" "$tools/web-sources" fetch_sources

@@ -9,6 +9,13 @@ if(BROKERSCOPE_PORTABLE)
     set(native ${PROJECT_SOURCE_DIR}/build/release/bin/brokerscope)
 endif()
 
+# The system's own libstdc++ may be older than the compiler's.
+foreach(program brokerscope brokerscope-gui)
+    if(TARGET ${program})
+        target_link_options(${program} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-static-libstdc++;-static-libgcc>")
+    endif()
+endforeach()
+
 install(TARGETS brokerscope RUNTIME DESTINATION bin COMPONENT command)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios DESTINATION share/brokerscope COMPONENT command)
 # The manual is next to the scenarios, as in the checkout. Minimal systems drop share/doc.

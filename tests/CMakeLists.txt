@@ -24,6 +24,9 @@ target_link_libraries(synthetic_run PUBLIC core_trace test_paths PRIVATE brokers
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/waiting/CTestTestfile.cmake
      CONTENT "subdirs(../tests)\n")
 
+# It has the packages of requirements.txt. ./dev installs it.
+set(python ${PROJECT_SOURCE_DIR}/build/tools/python/bin/python)
+
 add_subdirectory(tidy)
 add_subdirectory(core)
 add_subdirectory(sim)

@@ -91,13 +91,8 @@ def javascript(paths: list[str]) -> Iterator[Command]:
 
 
 def go(paths: list[str]) -> Iterator[Command]:
-    # The modules need the newer Go that the conformance suites install.
-    script = "from programs.go_suites import go_command; print(go_command())"
-    find = [sys.executable, "-B", "-c", script]
-    program = subprocess.check_output(find, cwd=ROOT / "tests/conformance", text=True).strip()
-    os.environ.pop("GOROOT", None)
     for folder in sorted({Path(path).parent for path in paths}):
-        yield [program, "-C", folder, "vet"]
+        yield ["go", "-C", folder, "vet"]
 
 
 LANGUAGES = {

@@ -47,7 +47,7 @@ write_image() {
         --config.entrypoint /usr/bin/brokerscope --config.exposedports=909{2,3,4}/tcp \
         --config.cmd={serve,--address,0.0.0.0,--advertise,localhost,--port,9092} \
         --config.env BROKERSCOPE_READY_FILE=/tmp/ready.json
-    /usr/bin/python3 -B .packaging/portable/finish_image.py "$work/image" "brokerscope:$version"
+    python3 -B .packaging/portable/finish_image.py "$work/image" "brokerscope:$version"
     umoci gc --layout "$work/image"
     tar -cf "$out/${1##*/}.oci.tar" -C "$work/image" blobs index.json manifest.json oci-layout
     rm -r "$work"/{image,layer}

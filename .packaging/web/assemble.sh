@@ -11,6 +11,8 @@ rm -rf "$app"
 mkdir "$app"
 emscripten=("$tools"/emscripten/lib/emscripten-*)
 
+.ci/install python .packaging/web/requirements.txt "$tools/web-python"
+python=$tools/web-python/bin/python
 .ci/install node gui/web/package.json "$tools/web-node"
 modules=$(realpath "$tools/web-node/node_modules")
 # The compiler looks for packages next to the sources.
@@ -24,10 +26,15 @@ rm "$app/app.js" "$app/page.js" "$app/protocol.js"  # only types
 sed -i '/^export {};$/d' "$app/offline.js"
 sed -i 's/engine[.]mjs/engine.js/' "$app/worker.js"
 cp "$build/bin/engine.mjs" "$app/engine.js"
-zstd -19 --long=24 --quiet --stdout "$build/bin/engine.wasm" >"$app/engine.bin"
+# Templates leave many functions that are alike. Merging them keeps the first load under 4 MB.
+"$tools/emscripten/bin/wasm-opt" "$build/bin/engine.wasm" --mvp-features \
+    --enable-{bulk-memory,exception-handling,sign-ext,mutable-globals} \
+    --enable-{nontrapping-float-to-int,reference-types,multivalue} \
+    --merge-similar-functions --duplicate-function-elimination --output "$build/page/engine.wasm"
+zstd -19 --long=24 --quiet --stdout "$build/page/engine.wasm" >"$app/engine.bin"
 cp "$modules/fzstd/esm/index.mjs" "$app/fzstd.js"
 cp "$modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"
-/usr/bin/python3 -B .packaging/web/messages.py >"$app/messages.js"
+"$python" -B .packaging/web/messages.py >"$app/messages.js"
 cp gui/web/index.html gui/web/style.css "$app"
 # The server need not compress these files.
 esbuild=("$modules/.bin/esbuild" --log-level=error --charset=utf8 --allow-overwrite --outdir="$app")
@@ -40,7 +47,7 @@ cp .packaging/brokerscope.svg "$app/icon.svg"
 find scenarios sim gui/web -type f -not -path '*/__pycache__/*' -print0 | xargs -0 cat |
     iconv -c -f UTF-8 -t UTF-8 | LC_ALL=C tr -d '\000-\177' >"$build/characters.txt"
 for font in Sans-Regular.otf:sans Sans-Bold.otf:sans-bold Mono.ttf:mono; do
-    /usr/bin/python3 -m fontTools.subset "gui/fonts/Brokerscope${font%:*}" --unicodes=20-ff \
+    "$python" -m fontTools.subset "gui/fonts/Brokerscope${font%:*}" --unicodes=20-ff \
         --text-file="$build/characters.txt" --desubroutinize --flavor=woff2 \
         --output-file="$app/${font#*:}.woff2"
 done

@@ -163,7 +163,9 @@ const Row& row(ErrorCode code) {
 
 }  // namespace
 
-std::string_view to_string(ErrorCode code) { return row(code).name; }
+std::string_view to_string(ErrorCode code) {
+    return code == ErrorCode::queue_full ? "QUEUE_FULL" : row(code).name;
+}
 
 std::optional<ErrorCode> error_code_from(std::string_view name) {
     for (const Row& candidate : rows)

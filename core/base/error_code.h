@@ -8,6 +8,7 @@
 namespace brokerscope::core {
 
 enum class ErrorCode : std::int16_t {
+    queue_full = -184,  ///< librdkafka's own; no broker sends it
     unknown_server_error = -1,
     none = 0,
     offset_out_of_range = 1,

@@ -1,6 +1,5 @@
 #include "core/client/cluster_metadata.h"
 
-#include "core/client/later.h"
 #include "core/protocol/partitions/metadata.h"
 
 #include <algorithm>
@@ -188,8 +187,8 @@ void ClusterMetadata::forget() {
 /// Only more than that many milliseconds are too many (NetworkClient.DefaultMetadataUpdater).
 void ClusterMetadata::begin_attempts() {
     if (config_.recovery == MetadataRecovery::none) return;
-    const Instant too_late = later(env_.clock().now(), config_.rebootstrap_trigger);
-    give_up_.arm_at(later(too_late, milliseconds(1)));
+    const Instant too_late = env_.clock().now() + config_.rebootstrap_trigger;
+    give_up_.arm_at(too_late + milliseconds(1));
 }
 
 /// Nobody has answered for too long, or a broker wants it so: not even a living connection is kept
@@ -243,7 +242,7 @@ void ClusterMetadata::on_answer(const Endpoint& broker, const Answer<MetadataRes
     give_up_.disarm();
     failures_ = 0;
     unchanged_ = brokers_changed || leaders_changed ? 0 : unchanged_ + 1;
-    expires_at_ = later(env_.clock().now(), config_.max_age);
+    expires_at_ = env_.clock().now() + config_.max_age;
     wait_after_attempt();
     on_change_();
     poll();

@@ -1,6 +1,5 @@
 #include "core/client/network_client.h"
 
-#include "core/client/later.h"
 #include "core/client/throttling.h"
 #include "core/protocol/api_versions.h"
 
@@ -346,7 +345,7 @@ void NetworkClient::wake() {
 Instant NetworkClient::noticed_at(Instant deadline) const {
     const bool is_asleep =
         config_.notices_timeouts_late && woke_at_ < deadline && deadline <= env_.clock().now();
-    return is_asleep ? std::max(deadline, later(woke_at_, config_.request_timeout)) : deadline;
+    return is_asleep ? std::max(deadline, woke_at_ + config_.request_timeout) : deadline;
 }
 
 Instant NetworkClient::next_deadline(const Peer& of) const {

@@ -33,6 +33,10 @@ ConfigResult read_log_dirs(BrokerConfig& config, const ConfigKey& key, std::stri
     for (const auto part : std::views::split(text, ',')) {
         const std::string_view path = without_slashes(std::string_view(part.begin(), part.end()));
         if (path.empty()) continue;
+        constexpr std::size_t paths_max = 100;
+        if (paths.size() == paths_max)
+            return std::unexpected(
+                fmt::format("{}: the limit is {} directories", key.name, paths_max));
         for (const std::string& other : paths)
             if (lies_in(path, other) || lies_in(other, path))
                 return std::unexpected(
@@ -216,8 +220,7 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
      field<&BrokerConfig::leader_replication_throttled_rate>, 0},
     {"listener.security.protocol.map", text, ""},
     {"listeners", text, "PLAINTEXT://:9092"},
-    {"log.cleaner.backoff.ms", milliseconds, "15000",
-     delay_field<&BrokerConfig::log_cleaner_backoff>, 1},
+    {"log.cleaner.backoff.ms", milliseconds, "15000", field<&BrokerConfig::log_cleaner_backoff>, 1},
     {"log.cleaner.dedupe.buffer.size", bytes, "134217728"},
     {"log.cleaner.enable", boolean, "true", field<&BrokerConfig::log_cleaner_enable>},
     {"log.cleaner.io.buffer.load.factor", text, "0.9"},
@@ -227,16 +230,16 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
     {"log.deletion.max.segments.per.run", count, "2147483647"},
     {"log.dir", text, "/tmp/kafka-logs"},
     {"log.dir.failure.timeout.ms", milliseconds, "30000",
-     delay_field<&BrokerConfig::log_dir_failure_timeout>, 1},
+     field<&BrokerConfig::log_dir_failure_timeout>, 1},
     {"log.dirs", text, "", read_log_dirs},
     {"log.flush.offset.checkpoint.interval.ms", milliseconds, "60000",
      field<&BrokerConfig::log_flush_offset_checkpoint_interval>, 1, INT32_MAX},
     {"log.flush.start.offset.checkpoint.interval.ms", milliseconds, "60000",
      field<&BrokerConfig::log_flush_start_offset_checkpoint_interval>, 1, INT32_MAX},
     {"log.initial.task.delay.ms", milliseconds, "30000",
-     delay_field<&BrokerConfig::log_initial_task_delay>, 0},
+     field<&BrokerConfig::log_initial_task_delay>, 0},
     {"log.retention.check.interval.ms", milliseconds, "300000",
-     delay_field<&BrokerConfig::log_retention_check_interval>, 1},
+     field<&BrokerConfig::log_retention_check_interval>, 1},
     {"max.connection.creation.rate", count, "2147483647"},
     {"max.connections", count, "2147483647"},
     {"max.connections.per.ip", count, "2147483647"},

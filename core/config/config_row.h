@@ -55,16 +55,6 @@ Class class_of(Member Class::*);
 template <auto first, auto... rest>
 constexpr ReadInto<decltype(class_of(first))> field = read_field<first, rest...>;
 
-/// For a 64-bit duration that is added to the current time. No run lasts a century, and a longer
-/// delay would overflow the clock.
-template <auto member>
-ConfigResult delay_field(decltype(class_of(member))& config, const ConfigKey& key,
-                         std::string_view text) {
-    auto read = read_value(key, text, config.*member);
-    config.*member = std::min(config.*member, seconds(std::int64_t{100} * 365 * 86'400));
-    return read;
-}
-
 template <class Row, std::size_t left, std::size_t right>
 constexpr std::array<Row, left + right> join(const std::array<Row, left>& first,
                                              const std::array<Row, right>& second) {

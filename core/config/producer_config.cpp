@@ -133,9 +133,7 @@ ConfigResult ProducerConfig::resolve() {
         return std::unexpected(
             std::string{"transactional.id: requires enable.idempotence=true, acks=all and retries "
                         "greater than 0"});
-    const Duration needed{linger.ns > INT64_MAX - client.request_timeout.ns
-                              ? INT64_MAX
-                              : linger.ns + client.request_timeout.ns};
+    const Duration needed = linger + client.request_timeout;
     if (delivery_timeout < needed) {
         if (delivery_timeout_was_set.value)
             return std::unexpected(std::string{

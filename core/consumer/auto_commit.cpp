@@ -19,7 +19,7 @@ AutoCommit::AutoCommit(Env& env, OffsetCommits& commits, const ConsumerConfig& c
           else
               on_change_();
       }) {
-    arm(config_.auto_commit_interval);
+    start_interval();
 }
 
 void AutoCommit::arm(Duration after) {
@@ -27,15 +27,25 @@ void AutoCommit::arm(Duration after) {
     if (config_.enable_auto_commit) timer_.arm_at(due_);
 }
 
+/// With an interval of 0, the Java client commits in every poll, and librdkafka has no timer.
+void AutoCommit::start_interval() {
+    arm(config_.auto_commit_interval > Duration{} ? config_.auto_commit_interval
+                                                  : Duration{INT64_MAX});
+}
+
+void AutoCommit::on_poll() {
+    if (config_.auto_commit_interval == Duration{}) due_ = env_.clock().now();
+}
+
 void AutoCommit::restart() {
-    if (profile_ == ClientProfile::java) arm(config_.auto_commit_interval);
+    if (profile_ == ClientProfile::java) start_interval();
 }
 
 /// ConsumerCoordinator.maybeAutoCommitOffsetsAsync: also what has not changed since is committed.
 void AutoCommit::advance() {
     if (!config_.enable_auto_commit || profile_ != ClientProfile::java) return;
     if (due_ > env_.clock().now()) return;
-    arm(config_.auto_commit_interval);
+    start_interval();
     in_flight_ = true;
     commits_.commit(consumed_(), CommitMode::async, true, [this](ErrorCode error) {
         in_flight_ = false;
@@ -51,7 +61,7 @@ void AutoCommit::advance_unless_in_flight() {
 
 /// rd_kafka_cgrp_offset_commit_tmr_cb: only what has moved since the last time.
 void AutoCommit::commit_stored() {
-    arm(config_.auto_commit_interval);
+    start_interval();
     commit_now(CommitMode::async, [](ErrorCode) {});
 }
 

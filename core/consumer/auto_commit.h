@@ -26,6 +26,8 @@ public:
     void advance();
     /// The same, with one commit at a time (CommitRequestManager.AutoCommitState).
     void advance_unless_in_flight();
+    /// The application has called `poll`.
+    void on_poll();
     /// An assignment has come into force.
     void restart();
     /// Commits what is due at the end of an assignment or of the consumer, and calls back; at once
@@ -41,6 +43,7 @@ public:
 private:
     void commit_stored();
     void arm(Duration after);
+    void start_interval();
 
     Env& env_;
     OffsetCommits& commits_;

@@ -88,7 +88,7 @@ void GroupClient::subscribe(std::set<std::string> topics) {
 
 void GroupClient::on_poll() {
     if (owned_.is_giving_up()) return;
-    waits_ = true;
+    if (!std::exchange(waits_, true)) auto_commit_.on_poll();
     member_->on_application_waits();
     tell();
     advance();

@@ -7,10 +7,14 @@
 
 namespace brokerscope::core {
 
-Accumulator::Accumulator(Env& env, const ProducerConfig& config, Fixes fixes,
+Accumulator::Accumulator(Env& env, const ProducerConfig& config, Fixes fixes, ClientProfile profile,
                          ClusterMetadata& metadata)
-    : env_(env), config_(config), fixes_(fixes), metadata_(metadata) {
-    ASSERT(config.batch_size >= 0 && config.buffer_memory > 0);
+    : env_(env),
+      config_(config),
+      fixes_(fixes),
+      counts_values_(profile == ClientProfile::librdkafka),
+      metadata_(metadata) {
+    ASSERT(config.batch_size >= 0 && config.buffer_memory >= 0);
 }
 
 Accumulator::Topic Accumulator::topic(std::string_view name) {
@@ -121,11 +125,12 @@ PartitionQueue& Accumulator::choose(ProducerTopic& topic, const ProducerRecord& 
 ProducerBatch* Accumulator::open_batch(PartitionQueue& queue, const ProducerRecord& record) {
     const auto batch_size = static_cast<std::size_t>(config_.batch_size);
     const std::size_t memory = std::max(batch_size, size_bound(record));
-    if (memory_used_ + memory > static_cast<std::size_t>(config_.buffer_memory)) {
+    const std::size_t reserved = counts_values_ ? 0 : memory;
+    if (!counts_values_ && std::cmp_greater(memory_used_ + memory, config_.buffer_memory)) {
         is_short_of_memory_ = true;
         return nullptr;
     }
-    memory_used_ += memory;
+    memory_used_ += reserved;
     queue.was_used = true;
     const auto next = std::ranges::lower_bound(busy_, queue.place, {}, &PartitionQueue::place);
     if (next == busy_.end() || *next != &queue) busy_.insert(next, &queue);
@@ -140,7 +145,7 @@ ProducerBatch* Accumulator::open_batch(PartitionQueue& queue, const ProducerReco
                                .created = env_.clock().now(),
                                .buffer = pooled ? take_buffer() : nullptr,
                                .transactional = !config_.transactional_id.empty()}));
-    queue.waiting.back()->memory = memory;
+    queue.waiting.back()->memory = reserved;
     return queue.waiting.back().get();
 }
 
@@ -210,6 +215,9 @@ Accumulator::Appended Accumulator::append(Topic to, const ProducerRecord& record
         metadata_.request_update();
         return Appended::blocked;
     }
+    const std::size_t value_bytes = counts_values_ && record.value ? record.value->size() : 0;
+    if (counts_values_ && std::cmp_greater(memory_used_ + value_bytes, config_.buffer_memory))
+        return Appended::queue_full;
     learn_partitions(topic);
     bool sticky = false;
     PartitionQueue* queue = &choose(topic, record, sticky);
@@ -240,6 +248,8 @@ Accumulator::Appended Accumulator::append(Topic to, const ProducerRecord& record
         ASSERT(fits, "an empty batch takes any record");
         result = Appended::yes_and_wake;
     }
+    batch->memory += value_bytes;
+    memory_used_ += value_bytes;
     if (batch->is_full()) result = Appended::yes_and_wake;
     report(*queue, *batch, record.number);
     if (sticky && !sticks_by_batch)

@@ -6,6 +6,7 @@
 //
 // It sends nothing and knows nothing of outcomes.
 
+#include "core/client/client_profile.h"
 #include "core/client/cluster_metadata.h"
 #include "core/config/producer_config.h"
 #include "core/producer/partition_queue.h"
@@ -27,10 +28,12 @@ public:
         yes,
         yes_and_wake,  ///< a batch is new or full: there may be something to send
         blocked,       ///< the cluster knows no such topic or partition, or there is no memory
+        queue_full,    ///< librdkafka does not wait for memory
     };
 
     /// `config` and `metadata` outlive it.
-    Accumulator(Env& env, const ProducerConfig& config, Fixes fixes, ClusterMetadata& metadata);
+    Accumulator(Env& env, const ProducerConfig& config, Fixes fixes, ClientProfile profile,
+                ClusterMetadata& metadata);
 
     /// The topic of this name.
     Topic topic(std::string_view name);
@@ -95,6 +98,9 @@ private:
     Env& env_;
     const ProducerConfig& config_;
     Fixes fixes_;
+    /// librdkafka counts the bytes of each value (rd_kafka_curr_msgs_add). The Java client counts
+    /// whole batches.
+    bool counts_values_;
     ClusterMetadata& metadata_;
     std::map<std::string, Topic, std::less<>> topics_by_name_;
     std::vector<std::unique_ptr<ProducerTopic>> topics_;

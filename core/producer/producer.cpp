@@ -1,7 +1,6 @@
 #include "core/producer/producer.h"
 
 #include "core/client/client_setup.h"
-#include "core/client/later.h"
 #include "core/producer/transaction_manager.h"
 
 #include <algorithm>
@@ -31,7 +30,7 @@ Producer::Producer(Env& env, ProducerOptions options, ProducerCallbacks callback
                     look_again_ = true;
                     run();
                 }),
-      accumulator_(env, options_.config, options_.fixes, metadata_),
+      accumulator_(env, options_.config, options_.fixes, options_.profile, metadata_),
       backoff_(options_.config.client.retry_backoff, options_.config.client.retry_backoff_max),
       jitter_(env.random("producer/backoff")),
       wake_(env.clock(), [this] { on_wake_timer(); }),
@@ -89,6 +88,7 @@ SendResult Producer::send(Topic to, std::span<const ProducerRecord> records) {
         const ErrorCode why_not = refusal(records[i]);
         if (why_not != ErrorCode::none) return refuse(records[i], i, why_not);
         const Appended appended = accumulator_.append(to, records[i]);
+        if (appended == Appended::queue_full) return refuse(records[i], i, ErrorCode::queue_full);
         if (appended == Appended::blocked) {
             accumulator_.report_sent();
             if (options_.config.max_block.ns <= 0) {
@@ -107,7 +107,7 @@ SendResult Producer::send(Topic to, std::span<const ProducerRecord> records) {
 }
 
 void Producer::block(const ProducerRecord& record) {
-    blocked_until_.try_emplace(record.number, later(env_.clock().now(), options_.config.max_block));
+    blocked_until_.try_emplace(record.number, env_.clock().now() + options_.config.max_block);
     watch_blocked();
     run();  // waiting for memory makes every batch sendable
 }

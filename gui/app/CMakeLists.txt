@@ -21,6 +21,7 @@ brokerscope_library(gui/app QT
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/lessons/model
             sim/lessons/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace
             sim/scenario gui/editor gui/audit sim/screen/problems sim/screen/actions sim/picture/stage
+            sim/explain sim/explain/rerun
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

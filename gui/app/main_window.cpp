@@ -142,8 +142,9 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
         connect(&workspace_, signal, &commands_, &Commands::refresh);
     connect(&workspace_, &Workspace::playingChanged, &commands_, &Commands::refresh);
     connect(&workspace_, &Workspace::failed, this, [this](const QString& why) {
-        asked_name_.clear();
         say(why);
+        if (const QString name = std::exchange(asked_name_, {}); !name.isEmpty())
+            openToCorrect(name);
     });
     connect(&workspace_, &Workspace::languageChanged, this, &MainWindow::retranslate);
     connect(&workspace_, &Workspace::presenterChanged, this, &MainWindow::onPresenter);

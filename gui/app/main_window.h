@@ -154,6 +154,8 @@ private:
     bool isDocument() const;
     bool mayBecomeDocument() const;
     /// Opens a document without a file, on its first problem unless it `keeps_time`.
+    /// Opens the editor on a scenario file, if that has a mistake.
+    void openToCorrect(const QString& path);
     void openText(const sim::Continuation& from, bool keeps_time, std::function<void()> then = {});
     /// Turns the live sandbox or a lesson's run into a document first.
     void asDocument(std::function<void()> then);

@@ -12,6 +12,7 @@
 #include "gui/panels/results/search_panel.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "sim/scenario/load.h"
+#include "sim/scenario/yaml/encoding.h"
 
 #include <QSplitter>
 #include <QStackedWidget>
@@ -64,10 +65,24 @@ void MainWindow::asDocument(std::function<void()> then) {
         return openText({live.scenario_text(), live.status().now}, true, std::move(then));
     }
     if (!lesson_->active()) return then();
-    lesson_->noteRevealed();
-    const Position at = workspace_.playback()->position();
-    workspace_.playback()->pause();
-    openText({workspace_.recording().save(), at.time, at.event}, true, std::move(then));
+    lesson_->askToReveal([this, next = std::move(then)] {
+        const Position at = workspace_.playback()->position();
+        workspace_.playback()->pause();
+        openText({workspace_.recording().save(), at.time, at.event}, true, next);
+    });
+}
+
+void MainWindow::openToCorrect(const QString& path) {
+    const std::string text = scenario::decode_text(scenarioFileAt(path)).text;
+    const std::optional<std::string> empty =
+        sim::stand_in_for(fromQt(path), text, workspace_.language());
+    if (!empty || scenario::load(text, fromQt(path))) return;
+    openText({*empty, {}}, false, [this, path] {
+        opened_name_ = path;
+        followFile();
+        showTroubles({});  // the editor lists them
+        editing_->beginWithMistake(path);
+    });
 }
 
 void MainWindow::prolong() {
@@ -99,11 +114,18 @@ void MainWindow::connectDocuments() {
     world_->setIsDocument([this] { return isDocument(); });
     connect(world_, &WorldPanel::findWanted, this, &MainWindow::findRecord);
     connect(problems_, &ProblemsPanel::searchWanted, this, &MainWindow::searchFaults);
-    connect(search_, &SearchPanel::minimized, this, [this](const std::string& text) {
-        editing_->change({.text = text}, fromQt(workspace_.say("minimized")), [this] {
-            showSide(Side::problems);
-            problems_->goToFirst();
-        });
+    const auto show_first = [this] {
+        showSide(Side::problems);
+        problems_->goToFirst();
+    };
+    connect(search_, &SearchPanel::minimized, this, [this, show_first](const std::string& text) {
+        const sim::RunDocument own = editing_->document() != nullptr
+                                         ? editing_->whole()
+                                         : sim::RunDocument{.text = workspace_.recording().save()};
+        editing_->change(as_view_of(own, text), fromQt(workspace_.say("minimized")), show_first);
+    });
+    connect(search_, &SearchPanel::subjectWanted, this, [this, show_first] {
+        editing_->change(*editing_->whole().subject, fromQt(workspace_.say("yours")), show_first);
     });
     const When in_document{.enabled = [this] { return open() && isDocument(); },
                            .needs_trace = true};

@@ -61,7 +61,10 @@ void MainWindow::connectEditing() {
     });
     connect(editing_, &Editing::kept, this, &MainWindow::noteRecent);
     connect(editing_, &Editing::told, this, [this](const QString& what) { say(what); });
-    connect(editing_, &Editing::failed, this, [this] { showEditor(true); });
+    connect(editing_, &Editing::failed, this, [this] {
+        showEditor(true);
+        editor_->showMistake();
+    });
     connect(problems_, &ProblemsPanel::fixWanted, editing_, &Editing::addFix);
     acting_->setSaver([this](const QString& file) { return editing_->save(file); },
                       [this] { return editing_->ownFile(); });

@@ -70,6 +70,13 @@ void MainWindow::addOwnCommands() {
         });
     });
     add(file, u"saveAnswers"_s, msg("Save your answers…"), {}, hand_in);
+    add(file, u"newStudent"_s, msg("Start as another student"), {},
+        [this] {
+            const QString told = lesson_->startAfresh();
+            showCourse();
+            say(told);
+        },
+        {.enabled = [this] { return !lesson_->progress().lessons.empty(); }});
     const auto begin_lesson = [this] {
         // By its ID if the course has it. Otherwise, opening the file adds it to the course.
         QString name = lesson_here_;

@@ -11,8 +11,11 @@
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
-#include "sim/lessons/publish/html_page.h"
+#include "sim/explain/recorded.h"
+#include "sim/explain/rerun/trial.h"
+#include "sim/lessons/publish/written_lesson.h"
 #include "sim/scenario/load.h"
+#include "sim/screen/problems/postmortem.h"
 #include "sim/session/library.h"
 
 #include <QApplication>
@@ -147,7 +150,10 @@ void MainWindow::showStartPage() {
     }
     if (start_page_ == nullptr) {
         start_page_ = new StartPage(workspace_, lesson_->library(), lesson_->progress(), this);
-        connect(start_page_, &StartPage::lessonWanted, this, &MainWindow::openLesson);
+        connect(start_page_, &StartPage::lessonWanted, this, [this](const QString& id) {
+            lesson_->resume(fromQt(id));
+            showPage();
+        });
         connect(start_page_, &StartPage::scenarioWanted, this, &MainWindow::openScenario);
         connect(start_page_, &StartPage::trackWanted, lesson_, &LessonPanel::chooseTrack);
         connect(start_page_, &StartPage::worldWanted, this, &MainWindow::showWorld);
@@ -169,14 +175,16 @@ std::function<std::string()> MainWindow::page() const {
         return [prepared = player->shared(), words = lesson_->library().glossary, language, theme] {
             return sim::lesson::html_of(*prepared, words, language, *theme);
         };
-    if (sandbox() != nullptr)
-        return [text = sandbox()->sandboxScreen().scenario_text(), language, theme] {
-            const auto run = sim::Recording::make(scenario::load(text, "the sandbox").value());
-            return sim::lesson::html_of(*run, language, *theme);
-        };
-    return [run = workspace_.sharedRecording(), language, theme] {
-        return sim::lesson::html_of(*run, language, *theme);
+    const auto postmortem = [language, theme](const std::shared_ptr<const sim::Recording>& run) {
+        auto told = sim::explain(*run, {.language = language}, sim::reruns_of(*run));
+        ASSERT(told.has_value(), "only a question about a check or a record can fail");
+        return sim::postmortem_html({run, *std::move(told)}, language, *theme);
     };
+    if (sandbox() != nullptr)
+        return [text = sandbox()->sandboxScreen().scenario_text(), postmortem] {
+            return postmortem(sim::Recording::make(scenario::load(text, "the sandbox").value()));
+        };
+    return [run = workspace_.sharedRecording(), postmortem] { return postmortem(run); };
 }
 
 void MainWindow::showWorld() {

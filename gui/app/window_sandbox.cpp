@@ -15,6 +15,7 @@
 
 #include <QSplitter>
 #include <QStackedWidget>
+#include <QUrl>
 
 namespace brokerscope::gui {
 
@@ -51,8 +52,15 @@ QString MainWindow::linkFragment() const {
         return u"#lesson=%1&step=%2"_s.arg(toQt(player->lesson().id))
             .arg(player->pictured_step() + 1);
     const sim::RunDocument* document = editing_->document();
-    return u"#at=%1&text=%2"_s.arg(workspace_.playback()->time().ns)
-        .arg(packed(portable_text(document, workspace_.recording())));
+    std::string shown = workspace_.viewer().shown();
+    if (const sim::Problems* found = problems_->problems(); found != nullptr && found->chosen())
+        shown += fmt::format(" problem={} about={}", found->chosen().value_or(0), found->record());
+    const auto escaped = [](const std::string& text) {
+        return QString::fromLatin1(QUrl::toPercentEncoding(toQt(text)));
+    };
+    return u"#at=%1"_s.arg(workspace_.playback()->time().ns) + u"&shows="_s + escaped(shown) +
+           u"&variant="_s + escaped(portable_variant(document, workspace_.recording())) +
+           u"&text=%1"_s.arg(packed(portable_text(document, workspace_.recording())));
 }
 
 void MainWindow::addPageCommands() {
@@ -90,8 +98,8 @@ void MainWindow::addPageCommands() {
 
     add(file, u"share"_s, msg("Share link…"), {},
         [this] {
-            lesson_->noteRevealed();
-            shareDialog(workspace_, linkFragment(), this)->open();
+            // Its embed code plays a lesson's step to the result.
+            lesson_->askToReveal([this] { shareDialog(workspace_, linkFragment(), this)->open(); });
         },
         {.enabled = [this] { return mayBecomeDocument() || lesson_->player() != nullptr; },
          .line_before = true});
@@ -137,6 +145,9 @@ bool MainWindow::openSandbox(const QString& path) {
     const std::string text = scenarioFileAt(path);
     if (auto saved = sim::sandbox::parse_saved(text)) {
         showSandbox();
+        // The file is about to become the sandbox that is kept for the next start.
+        if (const std::string own = sandbox_->workReplacedBy(*saved); !own.empty() && !manual_)
+            noteRecent(keepUnsaved(u"sandbox"_s, own));
         sandbox_->open(*std::move(saved));
     } else if (const auto continued = sim::parse_continuation(text)) {
         openText(*continued, true);

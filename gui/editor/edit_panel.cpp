@@ -80,6 +80,12 @@ void EditPanel::flush() {
 
 void EditPanel::showSettings() { tabs_->setCurrentIndex(0); }
 
+void EditPanel::showMistake() {
+    tabs_->setCurrentWidget(editor_);
+    if (!editing_.errors().empty())
+        editor_->goTo(editing_.errors().front().line, editing_.errors().front().column);
+}
+
 void EditPanel::showResult(const QString& result) { result_->setText(result); }
 
 void EditPanel::refresh() {

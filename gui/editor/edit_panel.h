@@ -24,6 +24,8 @@ public:
     /// The run's first problem, since a narrow window has no room for the Problems panel too.
     void showResult(const QString& result);
     void showSettings();
+    /// Puts the cursor on the first error of the text.
+    void showMistake();
 
 private:
     void refresh();

@@ -94,6 +94,7 @@ sim::RunDocument Editing::draft() const {
 void Editing::begin(const QString& path, const std::string& own_text) {
     const sim::Recording& run = workspace_.recording();
     path_.clear();
+    drafts_.clear();
     if (run.file() != nullptr || run.was_served()) return;
     const QString text = textIn(path);
     path_ = text.isEmpty() ? QString() : path;
@@ -107,6 +108,18 @@ void Editing::begin(const QString& path, const std::string& own_text) {
     if (keeps_ && !path_.isEmpty()) restore();
 }
 
+void Editing::beginWithMistake(const QString& path) {
+    const QString text = textIn(path);
+    path_ = path;
+    has_crlf_ = text.contains(u"\r\n"_s);
+    on_disk_ = withUnixLines(text);
+    workspace_.setDocument({fromQt(path), whole().text});
+    followBranch();
+    change({fromQt(path), on_disk_}, fromQt(QFileInfo(path).fileName()));
+    if (keeps_) restore();
+    Q_EMIT failed();
+}
+
 void Editing::end() {
     Q_EMIT textWanted();
     workspace_.engine().cancel(std::exchange(job_, 0));
@@ -115,7 +128,11 @@ void Editing::end() {
         if (!isUnsaved()) return;
         const sim::Recording& run = workspace_.recording();
         saved_ = workspace_.sharedRecording();
-        Q_EMIT kept(keepUnsaved(toQt(run.scenario().id), portable_text(document(), run)));
+        const sim::RunDocument& now = *document();
+        Q_EMIT kept(keepUnsaved(toQt(run.scenario().id),
+                                now.subject != nullptr ? portable_text(*now.subject)
+                                : text_ != now.text    ? text_
+                                                       : portable_text(&now, run)));
         return;
     }
     const QString key = keptKey(path_, workspace_.branches().front().recording->scenario().variant);
@@ -123,7 +140,7 @@ void Editing::end() {
         if (!workspace_.settings().text(key).isEmpty()) workspace_.settings().set(key, QString());
         return;
     }
-    const sim::RunDocument now = whole();
+    const sim::RunDocument now = document()->subject != nullptr ? *document()->subject : draft();
     QJsonArray actions;
     for (const std::string& action : now.actions) actions << toQt(action);
     QJsonObject kept{{u"format"_s, 1},
@@ -131,7 +148,7 @@ void Editing::end() {
                      {u"variant"_s, toQt(now.variant)},
                      {u"ownsFile"_s, !now.path.empty()},
                      {u"at"_s, QString::number(workspace_.playback()->time().ns)}};
-    if (text_ != on_disk_) kept[u"text"_s] = toQt(text_);
+    if (now.text != on_disk_) kept[u"text"_s] = toQt(now.text);
     workspace_.settings().set(
         key, QString::fromUtf8(QJsonDocument(kept).toJson(QJsonDocument::Compact)));
 }
@@ -159,8 +176,13 @@ void Editing::followBranch() {
     const auto now = shared();
     if (now != followed_) {
         workspace_.engine().cancel(std::exchange(job_, 0));
+        if (followed_ != nullptr && text_ != followed_->text) drafts_[followed_] = text_;
         text_ = now != nullptr ? now->text : "";
         errors_.clear();
+        if (auto kept = drafts_.extract(now)) {
+            text_ = std::move(kept.mapped());
+            errors_ = load(draft(), workspace_.language()).error_or(errors_);
+        }
         waiting_actions_.clear();
     }
     followed_ = now;
@@ -260,7 +282,9 @@ std::optional<SaveResult> Editing::save(const QString& file) {
     saved_ = workspace_.sharedRecording();
     if (is_same_file) {
         on_disk_ = *text;
-        workspace_.setDocument({fromQt(path_), *text});
+        text_ = *text;
+        workspace_.setDocument({fromQt(path_), *text, now->variant});
+        followed_ = shared();
     }
     followBranch();
     return saved;

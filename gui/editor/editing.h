@@ -7,6 +7,8 @@
 
 #include <QObject>
 
+#include <map>
+
 namespace brokerscope::gui {
 
 /// Writes a document without a file into the settings folder. Returns its path, or nothing.
@@ -20,6 +22,8 @@ public:
     /// Call when a run has been opened. `path` is its file; without one, `own_text` may be its
     /// text. What the user had left unsaved in that file comes back.
     void begin(const QString& path, const std::string& own_text = {});
+    /// The run on the stage only stands in for this file, whose text goes into the editor.
+    void beginWithMistake(const QString& path);
     /// Stores what is unsaved for the next `begin`. Call before the run is closed.
     void end();
     /// Scripts must not depend on an earlier run of the program.
@@ -38,6 +42,8 @@ public:
 
     /// Reruns, and stays at the same time.
     void setText(const QString& text);
+    /// With the actions of the current branch. Pre: there is a document.
+    sim::RunDocument whole() const;
     /// With the editor's text, and the actions of the current branch. Pre: there is a document.
     sim::RunDocument draft() const;
     /// Runs it as a branch called `name`, stays at the same time, and calls `then`.
@@ -63,7 +69,6 @@ Q_SIGNALS:
 
 private:
     std::shared_ptr<const sim::RunDocument> shared() const;
-    sim::RunDocument whole() const;
     void restore();
     void followBranch();
 
@@ -71,6 +76,8 @@ private:
     std::string text_;
     std::vector<sim::DocumentError> errors_;
     std::shared_ptr<const sim::RunDocument> followed_;  ///< whose text `text_` began as
+    /// Texts that did not run, by the document that they began as. Undo and redo return to them.
+    std::map<std::shared_ptr<const sim::RunDocument>, std::string> drafts_;
     /// Those that were kept from an earlier start, until a valid text lets them run.
     std::vector<std::string> waiting_actions_;
     QString path_;

@@ -1,8 +1,8 @@
 #include "gui/engine/engine.h"
 
+#include "sim/explain/recorded.h"
 #include "sim/explain/rerun/trial.h"
 #include "sim/judge/trace/files/trace_file.h"
-#include "sim/run/guests/acts_from_outside.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 #include "sim/session/stored_run.h"
@@ -169,17 +169,8 @@ JobId Engine::explain(RecordingPtr recording, sim::Question question,
         [recording = std::move(recording),
          question = std::move(question)](const JobControl& control) -> Answer<sim::Explanation> {
             const std::vector<scenario::Scenario> variants = variantsOf(recording->scenario());
-            sim::TraceReader reader(recording->store());
-            const auto reruns = sim::reruns_of(*recording, control.asker());
-            const scenario::Scenario whole = sim::with_acts(recording->scenario());
-            auto told = sim::explain({.reader = reader,
-                                      .graph = recording->graph(),
-                                      .report = recording->report(),
-                                      .scenario = whole,
-                                      .variants = variants,
-                                      .reruns = reruns ? &*reruns : nullptr,
-                                      .program = recording->program()},
-                                     question);
+            auto told = sim::explain(*recording, question,
+                                     sim::reruns_of(*recording, control.asker()), variants);
             if (!told) return std::unexpected(toQt(told.error()));
             return std::move(*told);
         },

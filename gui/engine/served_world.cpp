@@ -1,6 +1,8 @@
 #include "gui/engine/served_world.h"
 
 #include "gui/engine/text.h"
+#include "sim/screen/document/run_document.h"
+#include "sim/serve/listener_settings.h"
 #include "sim/serve/server.h"
 #include "sim/session/served_run.h"
 
@@ -13,6 +15,18 @@ namespace {
 constexpr qsizetype notes_shown = 3;
 
 }  // namespace
+
+QString whyNotServable(const sim::RunDocument* document, std::string_view language) {
+    if (document == nullptr) return {};
+    const auto served = sim::scenario::load_to_serve(document->text, document->name(),
+                                                     {.variant = document->variant});
+    const auto rules =
+        served ? sim::plan_loopback_ports(*served, {}) : std::unexpected(served.error().lines());
+    if (rules) return {};
+    return toQt(sim::Speech(language)(
+        msg("Not served, because the GUI cannot apply this setting. Use brokerscope serve. {}"),
+        rules.error().front()));
+}
 
 ServedWorld::~ServedWorld() { stop(); }
 
@@ -81,6 +95,7 @@ void ServedWorld::serve(sim::scenario::Scenario scenario) {
         return !stopping_.load();
     });
     tell(true);
+    if (!server.run().error().empty()) Q_EMIT failed(toQt(server.run().error()));
 }
 
 }  // namespace brokerscope::gui

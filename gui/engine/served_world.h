@@ -17,7 +17,8 @@
 
 namespace brokerscope::sim {
 class Run;
-}
+struct RunDocument;
+}  // namespace brokerscope::sim
 
 namespace brokerscope::gui {
 
@@ -28,6 +29,10 @@ struct ServedState {
     QStringList notes;     ///< who was refused, and why; the last few
     double seconds = 0;    ///< since it began
 };
+
+/// The GUI has no certificates or users, so it cannot serve a scenario whose settings need them.
+/// Empty if it can. `document` may be null.
+QString whyNotServable(const sim::RunDocument* document, std::string_view language);
 
 class ServedWorld : public QObject {
     Q_OBJECT

@@ -21,6 +21,7 @@ std::vector<const Lesson*> inOrder(const sim::lesson::Library& library, std::str
 }
 
 LessonSign::State stateOf(const Lesson& lesson, const sim::lesson::Progress& progress) {
+    if (progress.has_failed(lesson.id)) return LessonSign::State::begun;
     if (progress.finished(lesson.id)) return LessonSign::State::finished;
     const auto at = progress.lessons.find(lesson.id);
     const bool begun = at != progress.lessons.end() && at->second.step > 0;
@@ -54,9 +55,12 @@ CardButton* lessonRow(const Lesson& lesson, LessonSign::State state, bool next,
     auto* row = new CardButton(QStringLiteral("lesson-") + toQt(lesson.id),
                                next ? QStringLiteral("next") : QStringLiteral("row"));
     const QString title = toQt(lesson.title.in(workspace.language()));
+    const bool has_failed = lesson.lab && state == LessonSign::State::begun;
     QString spoken = title + QStringLiteral(", ") + minutesOf(lesson, workspace);
     if (state == LessonSign::State::finished)
         spoken += workspace.say(", completed");
+    else if (has_failed)
+        spoken += workspace.say(" ✗ not passed");
     else if (state == LessonSign::State::begun)
         spoken += workspace.say(", in progress");
     row->setAccessibleName(spoken);
@@ -73,7 +77,9 @@ CardButton* lessonRow(const Lesson& lesson, LessonSign::State state, bool next,
         word->setAttribute(Qt::WA_TransparentForMouseEvents);
         cells->addWidget(word);
     }
-    auto* minutes = new QLabel(minutesOf(lesson, workspace), row);
+    auto* minutes = new QLabel(
+        minutesOf(lesson, workspace) + (has_failed ? workspace.say(" ✗ not passed") : QString()),
+        row);
     minutes->setObjectName(QStringLiteral("quiet"));
     minutes->setAttribute(Qt::WA_TransparentForMouseEvents);
     cells->addWidget(minutes);

@@ -251,6 +251,8 @@ QWidget* StartPage::makeCourse() {
     top->addStretch();
     column->addLayout(top);
 
+    if (const std::string marks = progress_.summary(language); !marks.empty())
+        column->addWidget(wrapped(toQt(marks), QStringLiteral("quiet"), inside));
     column->addWidget(makeTracks());
     column->addWidget(makeModules());
     column->addStretch(1);

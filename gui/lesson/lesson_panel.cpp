@@ -8,9 +8,12 @@
 #include "sim/lessons/play/steering.h"
 #include "sim/session/library.h"
 
+#include <QDateTime>
 #include <QDir>
 #include <QEvent>
 #include <QFile>
+#include <QMessageBox>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 #include <fmt/format.h>
@@ -180,13 +183,47 @@ void LessonPanel::askForStudent(const std::function<void()>& then) {
 }
 
 void LessonPanel::noteRevealed() {
-    if (!player_ || practising_ || player_->lesson().lab ||
-        player_->phase() != lesson::Phase::asking)
-        return;
+    if (!player_ || practising_ || !player_->has_open_question()) return;
     lesson::LessonPlayer peeking = *player_;
     peeking.pass();
     progress_.note(peeking);
+    player_->recall(progress_.records_of(player_->lesson()));
     saveProgress();
+}
+
+void LessonPanel::askToReveal(const std::function<void()>& then) {
+    if (!player_ || practising_ || !player_->has_open_question()) return then();
+    auto* box = new QMessageBox(QMessageBox::NoIcon, QStringLiteral("Brokerscope"),
+                                workspace_.say(lesson::reveals_the_answer), {}, window());
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    QPushButton* yes = box->addButton(workspace_.say("Continue anyway"), QMessageBox::AcceptRole);
+    yes->setObjectName(QStringLiteral("reveal"));
+    box->setDefaultButton(box->addButton(workspace_.say("Cancel"), QMessageBox::RejectRole));
+    connect(yes, &QPushButton::clicked, this, [this, then] {
+        noteRevealed();
+        then();
+    });
+    box->open();
+}
+
+QString LessonPanel::startAfresh() {
+    const QString kept = QDir(settingsFolder())
+                             .filePath(QStringLiteral("answers-%1.json")
+                                           .arg(QDateTime::currentDateTime().toString(
+                                               QStringLiteral("yyyyMMdd-HHmmsszzz"))));
+    const SaveResult saved =
+        saveFile(kept, progress_.to_json(), FileKind::output, workspace_.language());
+    if (!saved) return saved.error();
+    close();
+    progress_ = {.track = progress_.track};
+    saveProgress();
+    Q_EMIT progressChanged();
+    return workspace_.say("The earlier answers were moved to {}.", kept);
+}
+
+void LessonPanel::resume(const std::string& id) {
+    open(id);
+    resume_ = progress_.step_reached(id);
 }
 
 std::optional<QString> LessonPanel::addSavedAnswers(const std::string& text) {
@@ -255,6 +292,7 @@ void LessonPanel::onPrepared(const std::shared_ptr<const lesson::PreparedLesson>
     controller_ =
         std::make_unique<lesson::LessonController>(prepared, std::exchange(resume_, 0), host);
     player_ = &controller_->player();
+    if (!practising_) player_->recall(progress_.records_of(prepared->lesson));
     last_.clear();
     workspace_.setRevealsAll(false);
     const lesson::Lesson* next = library().next(prepared->lesson.id, progress_.track);

@@ -48,6 +48,12 @@ public:
     std::optional<QString> addSavedAnswers(const std::string& text);
     /// The run leaves the lesson, so the student can watch the answer to an open question.
     void noteRevealed();
+    /// The same, but asks first if that costs the student an answer.
+    void askToReveal(const std::function<void()>& then);
+    /// For another student. Returns a sentence that says where the earlier answers are.
+    QString startAfresh();
+    /// Like `open`, at the step that the student has reached.
+    void resume(const std::string& id);
     void chooseTrack(const QString& id);
     /// Calls `then` unless the student cancels.
     void askForStudent(const std::function<void()>& then);

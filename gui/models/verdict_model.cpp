@@ -66,7 +66,8 @@ void VerdictModel::reset() {
     rows_.clear();
     if (showsResults(workspace_)) {
         const sim::Report& report = workspace_.recording().report();
-        for (const sim::GuaranteeRow& row : report.guarantees) addGuarantee(row, report.account);
+        for (const sim::GuaranteeRow& row : report.guarantees)
+            if (row.is_worth_showing()) addGuarantee(row, report.account);
         for (const sim::CheckRow& check : report.checks) addCheck(check);
         for (const sim::FigureRow& figure : report.figures) {
             Row row;
@@ -142,7 +143,7 @@ void VerdictModel::addCheck(const sim::CheckRow& check) {
 
 void VerdictModel::addGuarantee(const sim::GuaranteeRow& guarantee, const sim::Account& account) {
     Row row;
-    row.name = toQt(guarantee.name);
+    row.name = toQt(guarantee.title());
     row.expected = workspace_.say("holds");
     row.holds = guarantee.status == sim::Status::held;
     row.witness = toQt(sim::guarantee_reason(guarantee, account, workspace_.language()));

@@ -3,7 +3,7 @@
 #include "gui/engine/text.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/picture/scene/logs/logs.h"
+#include "sim/picture/scene/partition_nodes.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>

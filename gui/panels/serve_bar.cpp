@@ -69,6 +69,11 @@ void ServeBar::toggle() {
         return;
     }
     if (!workspace_.isOpen()) return;
+    if (const QString why = whyNotServable(workspace_.document().get(), workspace_.language());
+        !why.isEmpty()) {
+        Q_EMIT workspace_.failed(why);
+        return;
+    }
     served_.start(sim::before_anybody_came(workspace_.recording().scenario()));
     live_.start();
     refresh();

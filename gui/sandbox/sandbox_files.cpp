@@ -31,8 +31,9 @@ std::string scenarioFileAt(const QString& path) {
 
 QString SandboxPage::linkFragment() const {
     const sandbox::Sandbox& model = screen_.sandbox();
-    return u"#at=%1&live=%2&sandbox=%3"_s.arg(model.now().ns)
+    return u"#at=%1&live=%2&shows=%3&sandbox=%4"_s.arg(model.now().ns)
         .arg(model.live().ns)
+        .arg(toQt(screen_.shown()).replace(u' ', u'+'))
         .arg(packed(sandbox::script_text(model.script())));
 }
 
@@ -46,6 +47,13 @@ void SandboxPage::open(sandbox::SavedSandbox saved) {
     screen_.open(std::move(saved.script), saved.now, saved.live);
     Q_EMIT changed();
     refresh();
+}
+
+std::string SandboxPage::workReplacedBy(const sandbox::SavedSandbox& saved) const {
+    const sandbox::Script& own = screen_.sandbox().script();
+    return is_untouched(own) || script_text(own) == script_text(saved.script)
+               ? ""
+               : screen_.saved_text();
 }
 
 void SandboxPage::keep() {

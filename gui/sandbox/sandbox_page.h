@@ -32,6 +32,8 @@ public:
     void press(std::string_view entity, double across = 0.5);
     /// Writes the run as a scenario file, and says so or why not.
     bool save(const QString& path);
+    /// The present sandbox as a file; empty if opening `saved` would lose nothing.
+    std::string workReplacedBy(const sim::sandbox::SavedSandbox& saved) const;
     /// Its clock is stopped.
     void open(sim::sandbox::SavedSandbox saved);
     /// Stores the sandbox in the settings for the next start, except in a scripted window.

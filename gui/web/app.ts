@@ -11,7 +11,5 @@ export interface App {
   go(place: Place): Promise<void>
   /** The open document has changed. Its address follows, so that a reload loses nothing. */
   keepDocument(title: string): Promise<void>
-  /** Shows the link to a place, and copies it. */
-  share(place: Place): Promise<void>
   report(error: unknown): void
 }

@@ -7,8 +7,27 @@ import { checkSize, chooseFiles, saveFile } from './files.js'
 import { say } from './preferences.js'
 import type { Audit } from './protocol.js'
 
-/** Kept in memory only, so that a user can watch a finding and come back. */
-const files = [{ name: 'producer.properties', text: '' }]
+interface PastedFile { name: string, text: string }
+const filesKey = 'brokerscope.audit'
+
+/** They can hold passwords, so only this tab keeps them. */
+function keptFiles(): PastedFile[] | undefined {
+  try {
+    return JSON.parse(sessionStorage.getItem(filesKey) ?? '') as PastedFile[]
+  } catch {
+    return undefined
+  }
+}
+
+function keepFiles(): void {
+  try {
+    sessionStorage.setItem(filesKey, JSON.stringify(files))
+  } catch {
+    // They are in memory.
+  }
+}
+
+const files = keptFiles() ?? [{ name: 'producer.properties', text: '' }]
 let latest: Audit | undefined
 let isFull = false
 const libraries = ['', 'java', 'java-2.8', 'librdkafka', 'kafkajs', 'sarama']
@@ -35,11 +54,14 @@ function report(app: App, { html, replays }: Audit): HTMLElement[] {
   return [reportFrame(html), h('div', 'row', ...watch, save)]
 }
 
-function editor(file: typeof files[number], onremove: () => void): HTMLElement {
+function editor(file: PastedFile, onchange: () => void, onremove: () => void): HTMLElement {
   const name = h('input', { value: file.name, ariaLabel: say('File name') })
   const text = h('textarea', { value: file.text, rows: 7, spellcheck: false,
     ariaLabel: say('File content'), placeholder: 'acks=1\nenable.idempotence=false' })
-  name.oninput = text.oninput = () => Object.assign(file, { name: name.value, text: text.value })
+  name.oninput = text.oninput = () => {
+    Object.assign(file, { name: name.value, text: text.value })
+    onchange()
+  }
   return h('div', 'card', h('div', 'row', name,
     iconButton('close', say('Remove this file'), onremove, 'flat')), text)
 }
@@ -47,14 +69,24 @@ function editor(file: typeof files[number], onremove: () => void): HTMLElement {
 export function auditPage(app: App): Page {
   const editors = h('div', 'cards')
   const result = h('section', 'report', ...latest ? report(app, latest) : [])
-  const showFiles = () => fill(editors, ...files.map((file, place) => editor(file, () => {
+  // A verdict must not stand next to files or options that it is not about.
+  let changes = 0
+  const outdate = () => {
+    ++changes
+    latest = undefined
+    fill(result)
+    keepFiles()
+  }
+  const showFiles = () => fill(editors, ...files.map((file, place) => editor(file, outdate, () => {
     files.splice(place, 1)
+    outdate()
     showFiles()
   })))
-  const add = (file: typeof files[number]) => {
+  const add = (file: PastedFile) => {
     const limit = say('An audit takes at most {} files.', filesMax)
     if (files.length < filesMax) files.push(file)
     else app.report(limit)
+    outdate()
     showFiles()
   }
   const onFiles = async (dropped: File[]) => {
@@ -63,10 +95,14 @@ export function auditPage(app: App): Page {
     for (const file of dropped) add({ name: file.name, text: await file.text() })
   }
   const run = async () => {
+    outdate()
+    const before = changes
     const given = files.filter(({ text }) => text.trim())
     for (const { name, text } of given) await checkSize(new File([text], name), false)
-    latest = await app.remote.call<Audit>(
+    const audit = await app.remote.call<Audit>(
       { do: 'audit', files: given, isFull, client: libraries[library] })
+    if (changes !== before) return
+    latest = audit
     fill(result, ...report(app, latest))
     result.scrollIntoView({ block: 'start' })
   }
@@ -86,9 +122,15 @@ export function auditPage(app: App): Page {
         () => add({ name: 'server.properties', text: '' })),
       choice(say('Faults'),
         [say('One broker fails'), say('All faults (slower)')],
-        Number(isFull), chosen => { isFull = chosen === 1 }),
+        Number(isFull), chosen => {
+          isFull = chosen === 1
+          outdate()
+        }),
       choice(say('Client'), libraries.map(name => name || say('Detect the client')),
-        library, chosen => { library = chosen }),
+        library, chosen => {
+          library = chosen
+          outdate()
+        }),
       button(say('Run the audit'), () => void run().catch(app.report), 'primary')),
     result))
   return { element, onFiles }

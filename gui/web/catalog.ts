@@ -3,8 +3,8 @@
 import type { App } from './app.js'
 import type { Page } from './page.js'
 import { button, fill, h } from './dom.js'
-import { keptDocument } from './kept_sandbox.js'
-import { say } from './preferences.js'
+import { keptDocuments } from './kept_work.js'
+import { look, say } from './preferences.js'
 import type { ScenarioCard, Term } from './protocol.js'
 
 export function listPage(title: string, lead: string, ...content: (Node | false)[]): Page {
@@ -27,6 +27,8 @@ export function section(title: string, lead: string, cards: HTMLElement[]): HTML
 export const nothingFound = () => h('p', 'quiet', say('Nothing matches your search.'))
 export const linkTo = (key: string, id: string) => `#${key}=${encodeURIComponent(id)}`
 
+const whenText = (time?: number) => time ? ` · ${new Date(time).toLocaleString(look.language)}` : ''
+
 export async function libraryPage(app: App): Promise<Page> {
   const { scenarios } = await app.remote.call<{ scenarios: ScenarioCard[] }>({ do: 'library' })
   const card = ({ id, title, summary }: ScenarioCard) =>
@@ -42,13 +44,12 @@ export async function libraryPage(app: App): Promise<Page> {
         section(group, '', found.filter(one => one.group === group).map(card))))
   }
   search('')
-  const kept = keptDocument()
   return listPage(say('Library'),
     say('Each scenario reproduces one behavior or incident. Play it, add your own faults, and ' +
       'have the result explained.'),
     h('div', 'row', searchBox(say('Search scenarios'), search),
-      kept && button(say('Continue: ') + kept.continues,
-        () => void app.go({ text: kept.text, at: kept.at }))), list)
+      ...keptDocuments().map(({ continues, changedAt, text, variant, at, shows }) =>
+        button(say('Continue: ') + continues + whenText(changedAt), () => void app.go({ text, variant, at, shows })))), list)
 }
 
 export async function glossaryPage(app: App): Promise<Page> {

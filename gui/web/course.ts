@@ -3,8 +3,8 @@
 import type { App } from './app.js'
 import type { Page } from './page.js'
 import { linkTo, listPage, nothingFound, searchBox, section } from './catalog.js'
-import { notify } from './dialogs.js'
-import { fill, h } from './dom.js'
+import { entry, notify, showDialog } from './dialogs.js'
+import { button, fill, h } from './dom.js'
 import { saveFile } from './files.js'
 import { say } from './preferences.js'
 import type { Course, LessonCard, Module, Track } from './protocol.js'
@@ -12,11 +12,16 @@ import { describeStudent } from './student.js'
 
 const inMinutes = (minutes: number | string) => say('{} min', minutes)
 
-function lessonCard({ id, title, question, minutes, isLab, isFinished }: LessonCard) {
-  return h('a', { className: isLab ? 'card lab' : 'card', href: linkTo('lesson', id) },
+const linkToStep = ({ id, step }: LessonCard) => linkTo('lesson', id) + (step > 0 ? `&step=${step + 1}` : '')
+
+function lessonCard(card: LessonCard) {
+  const { title, question, minutes, isLab, isFinished, hasFailed, step } = card
+  return h('a', { className: isLab ? 'card lab' : 'card', href: linkToStep(card) },
     h('b', '', title), h('span', '', question),
     h('small', '', isLab && say('Lab · '), inMinutes(minutes),
-      isFinished && h('span', 'good', say(' ✓ finished'))))
+      step > 0 && say(' · at step {}', step + 1),
+      hasFailed ? h('span', 'mistake', say(' ✗ not passed'))
+        : isFinished && h('span', 'good', say(' ✓ finished'))))
 }
 
 function moduleSection({ title, question, lessons, further, labs, discuss, from, to }: Module) {
@@ -31,7 +36,7 @@ function moduleSection({ title, question, lessons, further, labs, discuss, from,
   return part
 }
 
-function answersForm(app: App, { name, student }: Course, onchange: (student: string) => void) {
+function answersForm(app: App, { name, student, marks }: Course, onchange: (student: string) => void) {
   const field = (label: string, value: string) =>
     h('input', { value, placeholder: label, ariaLabel: label, maxLength: 200 })
   const input = Object.assign(field(say('Your name'), name), { required: true })
@@ -45,11 +50,21 @@ function answersForm(app: App, { name, student }: Course, onchange: (student: st
     event.preventDefault()
     save().catch(app.report)
   }
+  const startAfresh = async () => {
+    saveFile(`${input.value || 'answers'}.json`, await describeStudent(app, {}))
+    await describeStudent(app, { startsAfresh: true })
+    location.reload()
+  }
+  const askToStartAfresh = () => showDialog(say('Start as another student'),
+    entry(say('Save these answers, and start afresh'),
+      say('To continue with them later, open the saved file.'), () => void startAfresh().catch(app.report)))
   return h('section', 'answers', h('h2', '', say('Your answers')),
+    marks && h('p', '', marks),
     h('p', 'quiet', say('They stay in this browser. Only the first answer to each question counts. ' +
         'A lab counts only for the ID with which you did it.')),
     h('form', { className: 'row', onsubmit }, input, id,
-      h('button', '', say('Save my answers'))))
+      h('button', '', say('Save my answers'))),
+    marks && button(say('Start as another student'), askToStartAfresh))
 }
 
 export async function coursePage(app: App): Promise<Page> {
@@ -72,8 +87,8 @@ export async function coursePage(app: App): Promise<Page> {
     const core = course.modules.flatMap(module => module.lessons)
     const next = core.find(one => !one.isFinished)
     start.hidden = !next
-    start.href = linkTo('lesson', next?.id ?? '')
-    fill(start, next === core[0] ? say('Start: ') : say('Continue: '), next?.title)
+    start.href = next ? linkToStep(next) : ''
+    fill(start, next === core[0] && !next?.step ? say('Start: ') : say('Continue: '), next?.title)
   }
   const search = async (text: string) => {
     if (!text) return show()

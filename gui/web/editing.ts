@@ -2,6 +2,7 @@
 
 import type { App } from './app.js'
 import { button, fill, h } from './dom.js'
+import { keptDraft, storeDraft } from './kept_work.js'
 import { say } from './preferences.js'
 import type { Completions, TextError } from './protocol.js'
 import { SettingsPanel } from './settings.js'
@@ -18,9 +19,9 @@ export class EditPanel {
   private editor?: TextEditor
   private loading?: Promise<void>
   private pause?: ReturnType<typeof setTimeout>
-  /** Of the run on the stage, and the last one that the editor has handed over. */
+  /** Of the run on the stage, and in the editor. */
   private text = ''
-  private sent = ''
+  private typed = ''
 
   constructor(private readonly app: App, private readonly onChanged: () => void) {
     this.settings = new SettingsPanel(app, onChanged)
@@ -36,16 +37,50 @@ export class EditPanel {
     if (!this.element.hidden) void this.settings.refresh()
   }
 
+  /** The editor has a text that the stage does not show. */
+  get hasDraft(): boolean {
+    return this.typed !== this.text
+  }
+
+  /** `text` is that of the run on the stage. It never replaces typing that has not run. */
   show(text: string): void {
     if (text === this.text) return
+    const keepsTyping = this.hasDraft
+    if (keepsTyping) storeDraft(this.text, this.text)
     this.text = text
     if (!this.element.hidden) void this.settings.refresh()
-    // What was typed since the last pause stays.
-    if (text === this.sent) return
-    this.sent = ''
-    clearTimeout(this.pause)
-    this.editor?.show(text)
+    if (keepsTyping) return this.noteTyping(this.typed)
+    this.typed = keptDraft(text) ?? text
+    this.editor?.show(this.typed)
     this.showErrors([])
+    if (this.hasDraft) this.openDraft().catch(this.app.report)
+  }
+
+  private noteTyping(text: string): void {
+    this.typed = text
+    storeDraft(this.text, text)
+    // The form would change the text that is being replaced.
+    this.tabs[0].disabled = this.hasDraft
+  }
+
+  /** It is not run, because the user may have canceled that. */
+  private async openDraft(): Promise<void> {
+    this.element.hidden = false
+    this.noteTyping(this.typed)
+    await this.showTab(true)
+    const { errors } = await this.app.remote.call<{ errors: TextError[] }>({ do: 'check', text: this.typed })
+    this.showErrors(errors)
+    if (errors.length > 0) this.editor?.goTo(errors[0])
+    else this.errors.append(button(say('Run this text'), () => this.rerun(), 'primary'), this.discarding())
+  }
+
+  private discarding(): HTMLElement {
+    return button(say('Discard my typing'), () => {
+      clearTimeout(this.pause)
+      this.noteTyping(this.text)
+      this.editor?.show(this.text)
+      this.showErrors([])
+    })
   }
 
   private async showTab(isText: boolean): Promise<void> {
@@ -62,22 +97,23 @@ export class EditPanel {
 
   private async load(): Promise<void> {
     const { TextEditor } = await import('./text_editor.js')
-    this.editor = new TextEditor(this.place, this.text, {
+    this.editor = new TextEditor(this.place, this.typed, {
       label: say('Scenario text'),
       complete: before => this.app.remote.call<Completions>({ do: 'complete', before }),
       onChange: () => {
+        this.noteTyping(this.editor?.text ?? this.typed)
         clearTimeout(this.pause)
-        this.pause = setTimeout(() => void this.rerun().catch(this.app.report), pauseMilliseconds)
+        this.pause = setTimeout(() => this.rerun(), pauseMilliseconds)
       },
     })
   }
 
-  private async rerun(): Promise<void> {
-    if (!this.editor || !this.element.isConnected) return
-    this.sent = this.editor.text
-    const { errors } = await this.app.remote.call<{ errors: TextError[] }>({ do: 'edit', text: this.sent })
-    this.showErrors(errors)
-    this.onChanged()
+  private rerun(): void {
+    if (!this.element.isConnected) return
+    this.app.remote.call<{ errors: TextError[] }>({ do: 'edit', text: this.typed }).then(({ errors }) => {
+      this.showErrors(errors)
+      this.onChanged()
+    }).catch(this.app.report)
   }
 
   private showErrors(errors: TextError[]): void {
@@ -86,7 +122,7 @@ export class EditPanel {
       ...errors.map(error => button(
         (error.line > 0 ? say('Line {}: ', error.line) : '') + error.message,
         () => this.editor?.goTo(error), 'sentence harm')),
-      errors.length > 0 && h('p', 'quiet',
-        say('The stage shows the last text that was valid.')))
+      errors.length > 0 && h('p', 'quiet', say('The stage shows the last text that was valid.')),
+      errors.length > 0 && this.discarding())
   }
 }

@@ -19,8 +19,7 @@ export class LessonPage implements Page {
   readonly heading = h('div', 'bar')
   readonly commands = [
     button(say('Save…'), () => showSaving(this.app, true), 'flat'),
-    button(say('Share this run'), () => void this.app.remote.call<Place>({ do: 'moment' })
-      .then(place => this.app.share(place)).catch(this.app.report), 'flat'),
+    button(say('Share this run'), this.send('moment'), 'flat'),
   ]
   private readonly text = h('div', { className: 'text', ariaLive: 'polite' })
   private readonly side = h('div', 'side')

@@ -5,10 +5,10 @@
 import { say } from './preferences.js'
 import type { Place } from './protocol.js'
 
-const plainKeys = ['lesson', 'scenario', 'variant'] as const
+const plainKeys = ['lesson', 'scenario', 'variant', 'subjectVariant', 'shows'] as const
 const numberKeys = ['step', 'at', 'live'] as const
 /** Deflated, then in base64url. */
-const packedKeys = ['sandbox', 'text'] as const
+const packedKeys = ['sandbox', 'text', 'subject'] as const
 export const textBytesMax = 1 << 20
 
 class TooLarge extends Error {
@@ -42,7 +42,7 @@ async function unpack(packed: string): Promise<string> {
 export async function fragmentOf(place: Place): Promise<string> {
   const fields = new URLSearchParams()
   for (const key of plainKeys) if (place[key]) fields.set(key, place[key])
-  for (const key of numberKeys) if (place[key]) fields.set(key, String(place[key]))
+  for (const key of numberKeys) if (place[key] !== undefined) fields.set(key, String(place[key]))
   for (const key of packedKeys) if (place[key]) fields.set(key, await pack(place[key]))
   return '#' + (fields.toString() || 'sandbox')
 }

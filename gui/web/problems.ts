@@ -52,28 +52,28 @@ export class ProblemsPanel {
     await this.app.command({ do: 'press', entity: 'button:play' })
   }
 
-  private details({ headline, check, names, records, diagnosis }: ProblemDetails, index: number) {
+  private details({ headline, check, records, diagnosis }: ProblemDetails, index: number) {
     this.steps = (diagnosis?.steps ?? []).map(({ event, time, text }) =>
       h('button', { className: 'step', onclick: () => void this.app.command({ do: 'step', event }) },
         h('small', '', time), h('span', '', text)))
     return h('div', '',
       headline && h('p', '', headline),
-      diagnosis?.cause && h('p', 'cause', say('Cause: '), diagnosis.cause),
+      diagnosis?.cause && h('p', 'cause', diagnosis.cause),
       ...this.steps,
-      diagnosis?.advice && this.fix(diagnosis.advice, diagnosis.tested),
-      h('div', 'buttons', ...records.map(record =>
-        button(record, () => void this.app.command({ do: 'problem', index, record })))),
-      names && h('p', 'quiet', names),
+      diagnosis?.advice && this.fix(diagnosis.advice, diagnosis.tested, diagnosis.caveats),
+      h('div', 'buttons', ...records.map(({ record, label }) =>
+        button(label, () => void this.app.command({ do: 'problem', index, record })))),
       check !== 'crash-test' &&
         button(say('All reruns and Kafka’s logs'), () => this.explain(check)))
   }
 
-  private fix(advice: string, tested: string): HTMLElement {
+  private fix(advice: string, tested: string, caveats: string): HTMLElement {
     const run = (compares: boolean) => () => void this.app.command({ do: 'fix', compares })
     return h('div', 'fix',
       h('b', '', say('Fix')),
       h('p', '', advice),
       tested && h('p', 'quiet', tested),
+      caveats && h('p', 'quiet', caveats),
       tested && h('div', 'buttons',
         button(say('Apply and replay'), run(false), 'primary'),
         button(say('Side by side'), run(true))))

@@ -12,6 +12,11 @@ export interface Place {
   scenario?: string
   lesson?: string
   text?: string
+  /** Of a minimized run: the text of the user's own document. A shared link leaves it out. */
+  subject?: string
+  subjectVariant?: string
+  /** The view, the zoom and the open problem, in the engine's words. */
+  shows?: string
   file?: string
   variant?: string
   step?: number
@@ -83,11 +88,10 @@ export interface Lesson {
 export interface ProblemDetails {
   headline: string
   check: string
-  names: string
-  records: string[]
+  records: { record: string, label: string }[]
   /** `tested` is empty if there is no fix to apply. */
   diagnosis?: {
-    cause: string, advice: string, tested: string
+    cause: string, advice: string, tested: string, caveats: string
     steps: { event: number, time: string, text: string }[]
   }
 }
@@ -134,6 +138,12 @@ export interface Run {
   problems: Problems
   /** Null: a trace cannot be edited. */
   text: string | null
+  /** The text of a file with a mistake, for which `text` only stands in. It comes once. */
+  draft: string
+  /** A minimized run of the user's document. */
+  isView: boolean
+  /** Changes with whatever a search would test. */
+  searched: string
   isChanged: boolean
   isSandbox: boolean
   canRerun: boolean
@@ -183,6 +193,9 @@ export interface Reply {
   targets?: { entity: string, name: string, state: string }[]
   choose?: { title: string, entries: { text: string, detail?: string, request: Request }[] }
   go?: Place
+  share?: Place
+  /** The answer file, if the command has changed it. */
+  answers?: string
   /** For the document that `go` opens: show its editor, or the actions on this entity. */
   opens?: 'edit'
   actionsOf?: string
@@ -205,6 +218,9 @@ export interface LessonCard {
   minutes: number
   isLab: boolean
   isFinished: boolean
+  hasFailed: boolean
+  /** Where it continues, from 0. */
+  step: number
 }
 
 export interface Track { id: string, title: string, summary: string, minutes: number, isChosen: boolean }
@@ -228,6 +244,7 @@ export interface Course {
   all: LessonCard[]
   student: string
   name: string
+  marks: string
 }
 
 export interface ScenarioCard { id: string, title: string, summary: string, group: string }

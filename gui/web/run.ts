@@ -4,8 +4,10 @@
 import { showSaving } from './actions.js'
 import type { App } from './app.js'
 import type { Page } from './page.js'
+import { notify } from './dialogs.js'
 import { button, choice, fill, h } from './dom.js'
 import { EditPanel } from './editing.js'
+import { keptDraft, storeDraft } from './kept_work.js'
 import { say } from './preferences.js'
 import { ProblemsPanel } from './problems.js'
 import type { Explanation, Place, Question, Run } from './protocol.js'
@@ -25,8 +27,10 @@ export class RunPage implements Page {
   /** Of the run that `explanation` is about. */
   private hash = ''
   private text: string | null = null
+  /** Of the user's document, also while a minimized run is shown. */
+  private ownTitle = ''
 
-  constructor(private readonly app: App, private readonly place: Place) {
+  constructor(private readonly app: App) {
     this.stage = new Stage(app)
     this.problems = new ProblemsPanel(app, check => void this.explain({ check }), () => this.search.open())
     this.editor = new EditPanel(app, () => this.stage.refresh())
@@ -38,6 +42,10 @@ export class RunPage implements Page {
       if (run) this.show(run)
       this.problems.markStep(step)
     }
+  }
+
+  get hasDraft(): boolean {
+    return this.editor.hasDraft
   }
 
   toggleEditor(): void {
@@ -57,30 +65,43 @@ export class RunPage implements Page {
     document.title = `${run.title} · Brokerscope`
     const variants = [{ id: '', title: say('Original run') }, ...run.variants]
     fill(this.bar,
-      h('h1', '', run.title),
+      h('h1', '', run.title, run.variants.length === 0 && run.variant && ` · ${run.variant}`),
       run.variants.length > 0 && choice(
         say('Variant'), variants.map(({ title }) => title),
         variants.findIndex(({ id }) => id === run.variant),
-        chosen => void this.app.go({ ...this.place, variant: variants[chosen].id, at: 0 })),
+        chosen => void this.showVariant(variants[chosen].id).catch(this.app.report)),
       run.isComparing && button(say('End the comparison'),
         () => void this.app.command({ do: 'press', entity: 'button:cancel' })),
+      run.isView && button(say('Back to your scenario'), () => void this.app.command({ do: 'leave-view' })),
       run.isSandbox && h('a', { className: 'button', href: '#sandbox' }, say('Back to live')),
       run.canRerun && button(say('Search for faults'), () => this.search.open()),
       run.text !== null && this.edit,
-      button(say('Save…'), () => showSaving(this.app, false)))
+      button(say('Save…'), () => this.editor.hasDraft
+        ? this.app.report(say('The text has an error. Correct it, and save again.'))
+        : showSaving(this.app, false)))
     this.problems.show(run.problems, run)
     fill(this.about,
       run.notice && h('p', 'error', run.notice),
       h('details', '', h('summary', '', say('Verdict: '), h('b', '', run.verdict)),
         h('pre', '', run.report)))
     if (this.hash !== run.hash) fill(this.explanation)
+    if (!run.isView || !this.ownTitle) this.ownTitle = run.title
     if (this.hash && (this.hash !== run.hash || this.text !== run.text)) {
-      this.app.keepDocument(run.title).catch(this.app.report)
+      this.app.keepDocument(this.ownTitle).catch(this.app.report)
     }
+    const isFirst = !this.hash
     this.hash = run.hash
     this.text = run.text
+    if (run.draft) storeDraft(run.text ?? '', run.draft)
+    else if (isFirst && keptDraft(run.text ?? '')) notify(say('The editor has your typing that has not run yet.'))
     this.editor.show(run.text ?? '')
+    this.edit.ariaPressed = String(!this.editor.element.hidden)
     this.search.show(run)
+  }
+
+  private async showVariant(variant: string): Promise<void> {
+    const { scenario, text } = await this.app.remote.call<Place>({ do: 'place' })
+    await this.app.go({ scenario, text, variant })
   }
 
   private async explain(question: Question): Promise<void> {

@@ -19,7 +19,7 @@ export class SearchPanel {
   /** A slice that arrives for an earlier round is dropped. */
   private round = 0
   private result?: Search
-  /** The hashes of the run on the stage, and of the one that was searched. */
+  /** `Run.searched` as it is now, and as it was at the start of the search. */
   private shown = ''
   private searched = ''
 
@@ -33,8 +33,8 @@ export class SearchPanel {
       this.progress, this.details, h('div', { className: 'table', tabIndex: 0 }, this.table))
   }
 
-  show({ hash, guarantee, guarantees }: Run): void {
-    this.shown = hash
+  show({ searched, guarantee, guarantees }: Run): void {
+    this.shown = searched
     this.guarantee ||= guarantee
     fill(this.options,
       choice(say('Guarantee'), guarantees, guarantees.indexOf(this.guarantee),

@@ -11,10 +11,10 @@ import { askForText, closeDialog, notify, ProgressBox, showDialog, showError } f
 import { h } from './dom.js'
 import { acceptDrops, checkSize, chooseFiles, saveFile } from './files.js'
 import { showHeader, type Tab } from './header.js'
-import { ignoreKept, keepSandbox, keptSandbox, storeDocument } from './kept_sandbox.js'
+import { ignoreKept, keepSandbox, keptSandbox, lacksComments, storeDocument } from './kept_work.js'
 import { LessonPage } from './lesson.js'
 import { fragmentOf, placeOf } from './links.js'
-import { answersKey, look, say, stored } from './preferences.js'
+import { answersKey, look, say, store, stored } from './preferences.js'
 import type { DroppedFile, Place, Reply, Request } from './protocol.js'
 import { Interrupted, type Remote } from './remote.js'
 import { RunPage } from './run.js'
@@ -38,6 +38,8 @@ export class Shell implements App {
   private fragment = '#sandbox'
   /** Where the engine's page was last seen; undefined on a list page. */
   private place?: Place
+  /** The open document as it was opened or last stored. */
+  private kept?: Place
   private isRecovering = false
 
   constructor(readonly remote: Remote) {
@@ -86,20 +88,27 @@ export class Shell implements App {
     const page = this.page
     const place = await this.remote.call<Place>({ do: 'place' })
     const fragment = await fragmentOf(place)
-    if (place.isChanged) storeDocument(place, title)
+    const keepsEarlier = lacksComments(place, this.kept)
+    if (place.isChanged || place.subject) {
+      storeDocument(place, title, keepsEarlier ? undefined : this.kept)
+      this.kept = place
+    }
     if (page !== this.page || this.fragment !== location.hash) return
     this.place = place
-    history.replaceState(null, '', this.fragment = fragment)
+    history[keepsEarlier ? 'pushState' : 'replaceState'](null, '', this.fragment = fragment)
   }
 
-  async share(place: Place): Promise<void> {
+  /** Shows the link to a place, and copies it. */
+  private async share(place: Place): Promise<void> {
     if (place.file) {
       throw new Error(say('A run with real clients does not fit in a link. Share its trace file.'))
     }
-    const link = new URL(await fragmentOf(place), location.href).href
+    const link = new URL(await fragmentOf({ ...place, subject: undefined, subjectVariant: undefined }), location.href).href
     const input = h('input', { value: link, readOnly: true, ariaLabel: say('Link') })
     const status = h('p', 'quiet', say('Copy this link.'))
-    showDialog(say('Link to this moment'), h('div', 'row', input), status)
+    showDialog(say('Link to this moment'), h('div', 'row', input), status,
+      this.page instanceof RunPage && this.page.hasDraft &&
+        h('p', 'error', say('The link has the last text that was valid, without your latest typing.')))
     input.select()
     await navigator.clipboard?.writeText(link).then(
       () => { status.textContent = say('Copied to the clipboard.') }, () => {})
@@ -125,10 +134,13 @@ export class Shell implements App {
     const isChange = Boolean(this.place?.sandbox) && place.sandbox !== this.place?.sandbox
     this.place = place
     if (!place.sandbox) return
-    // A link becomes the user's own sandbox with the first change, which a reload must keep.
+    // A reload must keep a change to a link's sandbox. That becomes the user's own only if they
+    // have none. Otherwise the address holds it.
     if (isChange && this.fragment !== '#sandbox' && this.fragment === location.hash) {
-      this.fragment = '#sandbox'
-      history.replaceState(null, '', this.fragment)
+      const own = keptSandbox()
+      const fragment = own && !own.isUntouched ? await fragmentOf(place) : '#sandbox'
+      if (this.fragment !== location.hash) return
+      history.replaceState(null, '', this.fragment = fragment)
     }
     if (this.fragment !== '#sandbox') return
     keepSandbox(place, isChange)
@@ -171,6 +183,7 @@ export class Shell implements App {
     before?.stop()
     try {
       const place = await this.remote.call<Place>({ do: 'open', place: wanted }, file)
+      this.kept = place
       this.showPlace(place)
       return place
     } catch (error) {
@@ -185,7 +198,7 @@ export class Shell implements App {
     if (look.isSlide) this.show(slidePage(this, place), 'course')
     else if (place.sandbox) this.show(sandboxPage(this), 'sandbox')
     else if (place.lesson) this.show(new LessonPage(this), 'course')
-    else this.show(new RunPage(this, place), place.text?.startsWith('scenario: sandbox\n') ? 'sandbox' : 'library')
+    else this.show(new RunPage(this), place.text?.startsWith('scenario: sandbox\n') ? 'sandbox' : 'library')
   }
 
   private show(page: Page, tab: Tab): void {
@@ -215,7 +228,9 @@ export class Shell implements App {
   }
 
   private async serve(reply: Reply): Promise<void> {
-    const { download, ask, menu, targets, choose, go, opens, actionsOf } = reply
+    const { download, ask, menu, targets, choose, go, opens, actionsOf, share, answers } = reply
+    if (answers) store(answersKey, answers)
+    if (share) await this.share(share)
     if (download) saveFile(download.name, download.bytes ?? download.text ?? '')
     if (ask) askForText(ask.label, ask.text, text => void this.command({ do: 'enter', text }))
     if (menu) showActions(this, menu)

@@ -5,7 +5,7 @@ import { answersKey, store } from './preferences.js'
 
 /** Returns the answer file. */
 export async function describeStudent(
-  app: App, fields: { name?: string, student?: string, track?: string },
+  app: App, fields: { name?: string, student?: string, track?: string, startsAfresh?: boolean },
 ): Promise<string> {
   const { text } = await app.remote.call<{ text: string }>({ do: 'answers', ...fields })
   store(answersKey, text)

@@ -26,6 +26,8 @@ const theme = EditorView.theme({
   '.cm-scroller, .cm-completionLabel': { fontFamily: '"Brokerscope Mono", "Brokerscope Sans", monospace' },
   '.cm-content': { caretColor: 'var(--ink)' },
   '.cm-gutters': { border: 0, background: 'none', color: 'var(--quiet)' },
+  // CodeMirror's own mark is a data: image, which the page's security policy blocks.
+  '.cm-lintRange-error': { backgroundImage: 'none', textDecoration: 'underline wavy var(--harm)' },
   '.cm-tooltip': { borderColor: 'var(--edge)', background: 'var(--panel)' },
 })
 

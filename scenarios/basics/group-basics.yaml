@@ -44,12 +44,12 @@ variants:
       'clients.billing.consumer."max.poll.records"': 4
     faults:
       - {when: {record.effect: {node: billing}, nth: 6}, do: {crash: billing}, for: 1s}
-    expect: {acked: 10, lost-effect: 0, dup-effect: {charge: 2}}
+    expect: {acked: 10, lost-effect: 0, dup-effect: {charge: 2}, waiting: 10}
   - name: undisturbed
     title: {en: "Slow processing, with no faults", zh: 处理很慢，只有你制造的宕机}
     set: *one_partition
     faults: []
-    expect: {acked: 10, lost-effect: 0, dup-effect: 0}
+    expect: {acked: 10, lost-effect: 0, dup-effect: 0, waiting: 10}
   - name: another-group
     title: {en: A consumer in another group starts, zh: 来的是另一个组的程序}
     set: *one_partition

@@ -36,7 +36,7 @@ variants:
         - {calls: billing, rate: 500/s, from: 1s, to: 5s}
         - {calls: billing, count: 1, start: 30s}
       services.billing: {rate: 100/s, queue: 100, effect: charge}
-    expect: {sent: 2001, failed: ">= 1000"}
+    expect: {sent: 2001, failed: ">= 1000", lost-unheard: ">= 1000"}
   - name: busy-poll
     title: {en: Busy polling, zh: 不停地轮询}
     set: {'clients.billing.consumer."fetch.max.wait.ms"': 0}

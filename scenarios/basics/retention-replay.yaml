@@ -40,14 +40,14 @@ faults:
   - {at: 4.5s, do: {shutdown: stats}, for: 200ms}
   - {at: 4.6s, do: {reset-offsets: {group: stats, topic: orders, to: earliest}}}
   - {at: 9.5s, do: {scale: {client: audit, instances: 1}}}
-expect: {acked: 10, polled: 32, dup-delivery: 5, dup-effect: 5, lost-acked: 0, lost-delivery: 0}
+expect: {acked: 10, polled: 32, dup-delivery: 5, dup-effect: 5, lost-acked: 0, lost-delivery: 0, lost-effect: 3}
 variants:
   - name: unread
     title: {en: No consumer until day ten, zh: 前九天没有人读}
     set: {clients.billing: null, clients.stats: null}
     faults:
       - {at: 9.5s, do: {scale: {client: audit, instances: 1}}}
-    expect: {acked: 10, polled: 7, lost-acked: 0, lost-delivery: 0}
+    expect: {acked: 10, polled: 7, lost-acked: 0, lost-delivery: 0, lost-effect: 3}
   - name: a-month
     title: {en: One month of retention, zh: 主题保存一个月}
     set: {'cluster.topics.orders.config."retention.ms"': 30s}

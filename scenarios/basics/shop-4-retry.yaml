@@ -66,10 +66,10 @@ lesson:
         - text: {en: "It arrives late", zh: 晚一些到达}
           right: {processed: 5}
           why: {en: "With retries=0, nothing sends it again.", zh: retries=0，没有谁会再发一次。}
-        - text: {en: "It is lost, and the shop raises an alarm", zh: 丢失，商店发出告警}
+        - text: {en: "It fails, and the shop raises an alarm", zh: 失败，商店发出告警}
           right: {alarms: ">= 1"}
           why: {en: "The error arrives later, and this code ignores it.", zh: 错误是稍后才返回的，而这段代码忽略了它。}
-        - text: {en: "It is lost, and nobody notices", zh: 丢失，而且没人发现}
+        - text: {en: "It is dropped, and nobody notices", zh: 被丢弃，而且没人发现}
           right: {lost-unheard: 1}
       until: {record.processed: {record: shop/5}}
       pace: express

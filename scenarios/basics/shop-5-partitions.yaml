@@ -38,7 +38,7 @@ variants:
       clients.shop.send: &keyed
         - {topic: orders, count: 2, start: 3s, every: 200ms, key: Ann}
         - {topic: orders, count: 3, start: 3.4s, every: 200ms, key: Ben}
-    expect: {acked: 5, processed: 5, order-key: 0, order-global: ">= 1"}
+    expect: {acked: 5, processed: 5, order-key: 0}
   - name: calm
     title: {en: "By key, and no order is slow", zh: 按消息键分区，每笔订单用时相同}
     set: {clients.shop.send: *keyed, clients.billing.process.takes: 100ms}

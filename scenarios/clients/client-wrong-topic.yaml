@@ -31,7 +31,7 @@ clients:
 faults:
   - {at: 900ms, do: {pause: broker-1}, for: 2s}
   - {at: 2800ms, do: {slow: {between: [shop, broker-1], bandwidth: 18KB/s}}, for: 20s}
-expect: {phantom: 1}
+expect: {phantom: 1, failed: 1}
 variants:
   - name: today
     title: {en: Since Kafka 4.1.2, zh: Kafka 4.1.2 起}

@@ -45,7 +45,7 @@ clients:
     process: {takes: 1ms, effect: list, commit: after}
 faults:
   - {at: 2.5s, do: {scale: {client: tablet, instances: 1}}}
-expect: {acked: 13, polled: 19, lost-acked: 0, lost-delivery: 0, poll-skip: 0, reaches: [records.compacted]}
+expect: {acked: 13, polled: 19, lost-acked: 0, lost-delivery: 0, poll-skip: 0, guarantee: latest-value, reaches: [records.compacted]}
 variants:
   - name: by-age
     title: {en: "Time-based retention instead of compaction", zh: 按时间清理，而不是按键}

@@ -27,7 +27,7 @@ clients:
     process: {takes: 1ms, effect: charge}
 faults:
   - {at: 1s, do: {disk.corrupt: {node: broker-1, partition: orders/0, offset: 4}}}
-expect: {acked: 10, processed: 4, lost-acked: 1, lost-silent: 0, reaches: [application.stopped]}
+expect: {acked: 10, processed: 4, lost-acked: 1, lost-silent: 0, waiting: 5, reaches: [application.stopped]}
 variants:
   - name: before-kafka-5211
     title: {en: "The consumer skips the corrupt batch", zh: 消费者跳过损坏的批次}

@@ -34,6 +34,8 @@ faults:
 until: {record.polled: {node: clerk}}
 settle: none
 expect:
+  lost-delivery: ">= 4710"
+  waiting: 5290
   acked: 10000
   polled: 1
   lost-acked: 0
@@ -46,15 +48,15 @@ variants:
   - name: longer
     title: {en: "30,000 orders, by offset", zh: 三万笔订单，按偏移量找}
     set: {clients.shop.send.to: 3s}
-    expect: {acked: 30000, polled: 1, lost-acked: 0, metrics: {device.reads.bytes: "<= 64KiB"}}
+    expect: {acked: 30000, polled: 1, lost-acked: 0, lost-delivery: ">= 4710", waiting: 25290, metrics: {device.reads.bytes: "<= 64KiB"}}
   - name: by-time
     title: {en: "10,000 orders, by timestamp", zh: 一万笔订单，按时间戳找}
     set: {clients.clerk.seek: 471ms}
-    expect: {acked: 10000, polled: 1, lost-acked: 0, metrics: {device.reads.bytes: "<= 64KiB"}}
+    expect: {acked: 10000, polled: 1, lost-acked: 0, lost-delivery: ">= 4710", waiting: 5290, metrics: {device.reads.bytes: "<= 64KiB"}}
   - name: no-index
     title: {en: "An almost empty index", zh: 索引里几乎没有条目}
     set: {'cluster.topics.orders.config."index.interval.bytes"': 2MB}
-    expect: {acked: 10000, polled: 1, lost-acked: 0, metrics: {device.reads.bytes: ">= 400KiB"}}
+    expect: {acked: 10000, polled: 1, lost-acked: 0, lost-delivery: ">= 4710", waiting: 5290, metrics: {device.reads.bytes: ">= 400KiB"}}
 lesson:
   id: find-number-4711
   title: {en: "Finding a record by offset or timestamp", zh: 按偏移量或时间戳查找消息}

@@ -51,7 +51,7 @@ variants:
     title: {en: "Power loss after the last order", zh: 最后一笔之后断电}
     faults:
       - {when: {batch.acknowledged: {record: shop/10000}}, do: {power-loss: {node: broker-1, keep: none}}, for: 2s}
-    expect: {acked: 10000, lost-acked: ">= 1"}
+    expect: {acked: 10000, lost-acked: ">= 1", waiting: ">= 1"}
 lesson:
   id: ahead-and-behind
   title: {en: "Read-ahead and write-behind", zh: 预读与延迟写}

@@ -35,6 +35,8 @@ clients:
 faults:
   - {at: 2.9s, do: {scale: {client: display, instances: 1}}}
 expect:
+  lost-delivery: 1000
+  waiting: 1200
   acked: 1200
   polled: 200
   metrics: {page.cache.misses: 0}
@@ -47,15 +49,15 @@ variants:
   - name: ten-thousand
     title: {en: "10,000", zh: 10 000 笔}
     set: {clients.sale.send.count: 10000}
-    expect: {acked: 10200, polled: 200, metrics: {page.cache.misses: 0}}
+    expect: {acked: 10200, polled: 200, lost-delivery: 10000, waiting: 10200, metrics: {page.cache.misses: 0}}
   - name: hundred-thousand
     title: {en: "100,000", zh: 100 000 笔}
     set: {clients.sale.send.count: 100000}
-    expect: {acked: 100200, polled: 200, metrics: {page.cache.misses: 0}}
+    expect: {acked: 100200, polled: 200, lost-delivery: 100000, waiting: 100200, metrics: {page.cache.misses: 0}}
   - name: million
     title: {en: "1,000,000", zh: 一百万笔}
     set: {clients.sale.send.count: 1000000}
-    expect: {acked: 1000200, polled: 200, metrics: {page.cache.misses: 0}}
+    expect: {acked: 1000200, polled: 200, lost-delivery: 1000000, waiting: 1000200, metrics: {page.cache.misses: 0}}
   - name: catching-up
     title: {en: "Plus a consumer with a lag of 1,000,000", zh: 再加一个落后一百万笔的消费者}
     set: {clients.sale.send.count: 1000000}
@@ -63,6 +65,7 @@ variants:
       - {at: 2.9s, do: {scale: {client: display, instances: 1}}}
       - {at: 3.2s, do: {scale: {client: audit, instances: 1}}}
     expect:
+      lost-delivery: 1000000
       acked: 1000200
       polled: 1000400
       metrics: {page.cache.misses: 0}

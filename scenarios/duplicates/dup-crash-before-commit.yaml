@@ -160,7 +160,7 @@ lesson:
     - try:
         en: "Back to five orders per poll, with no deduplication table. Make a customer pay three times with one more action."
         zh: 回到一次取五笔：再操作一次，让一位顾客被扣三次款。
-      goal: {dup-effect: {charge: ">= 4"}}
+      goal: {processed: ">= 9"}
       acts: {allow: [crash, pause], at.most: 1}
       hints:
         - {en: "When does the second consumer commit after it takes over?", zh: 看接手之后的第二个程序：它什么时候提交？}

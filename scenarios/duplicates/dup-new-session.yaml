@@ -34,7 +34,7 @@ variants:
   - name: forgetful
     title: {en: "The shop does not resend", zh: shop 不再重发}
     set: {'clients.shop."on.restart"': next}
-    expect: {lost-acked: 0, dup-log: 0, dup-effect: {charge: 0}}
+    expect: {lost-acked: 0, lost-unheard: ">= 0", dup-log: 0, dup-effect: {charge: 0}}
   - name: same-process
     title: {en: "The application resends without a restart", zh: 同一个进程自己重发}
     set:

@@ -35,7 +35,7 @@ variants:
     faults:
       - {at: 2500ms, do: {crash: [controller-1, controller-2]}, for: 30s}
       - {at: 5500ms, do: {crash: broker-1}, for: 45s}
-    expect: {acked: 6, lost-acked: 0, alarms: 2}
+    expect: {acked: 6, lost-acked: 0, alarms: 2, failed: 2}
 lesson:
   id: what-the-controller-does
   title: {en: "What the controller does", zh: 控制器的作用}

@@ -21,7 +21,7 @@ clients:
     send: {topic: orders, count: 20, every: 500ms, key: "customer-{n}", value: "order {n}"}
 faults:
   - {at: 5s, do: {crash: broker-2}, for: 40s}
-expect: {lost-acked: 0, alarms: ">= 1"}
+expect: {lost-acked: 0, alarms: ">= 1", failed: ">= 1"}
 variants:
   - name: three-servers
     title: {en: With three servers, zh: 使用三台服务器}

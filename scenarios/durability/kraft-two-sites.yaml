@@ -31,7 +31,7 @@ clients:
     send: {topic: orders, count: 8, every: 1s, key: customer-1, value: "order {n}"}
 faults:
   - {at: 3500ms, do: {power-loss: rack(east)}, for: 60s}
-expect: {acked: 4, lost-acked: 0, alarms: 4}
+expect: {acked: 4, lost-acked: 0, alarms: 4, failed: 4}
 variants:
   - name: third-site
     title: {en: With a controller on a third site, zh: 在第三个机房放一个控制器}

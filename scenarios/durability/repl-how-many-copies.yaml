@@ -34,7 +34,7 @@ variants:
       - {at: 6s, do: {wipe: broker-1}}
       - {at: 25s, do: {crash: broker-2}, for: 60s}
       - {at: 26s, do: {wipe: broker-2}}
-    expect: {sent: 15, acked: 10, lost-acked: 0}
+    expect: {sent: 15, acked: 10, lost-acked: 0, failed: 5}
   - name: three-copies-min-one-lose-two
     title: {en: "Three replicas, two lost, min.insync.replicas=1", zh: 同上，但一个同步副本就能写}
     set: {'cluster.config."min.insync.replicas"': 1}
@@ -47,7 +47,7 @@ variants:
   - name: two-copies
     title: {en: "Two replicas, one lost", zh: 两份副本，毁掉一台}
     set: {cluster.topics.orders.replicas: [[1, 2]]}
-    expect: {sent: 15, acked: 10, lost-acked: 0}
+    expect: {sent: 15, acked: 10, lost-acked: 0, failed: 5}
   - name: two-copies-min-one-lose-two
     title: {en: "Two replicas, two lost", zh: 两份副本，毁掉两台}
     set: {cluster.topics.orders.replicas: [[1, 2]], 'cluster.config."min.insync.replicas"': 1}
@@ -56,11 +56,11 @@ variants:
       - {at: 6s, do: {wipe: broker-1}}
       - {at: 25s, do: {crash: broker-2}, for: 60s}
       - {at: 26s, do: {wipe: broker-2}}
-    expect: {sent: 15, acked: 10, lost-acked: 10}
+    expect: {sent: 15, acked: 10, lost-acked: 10, failed: 5}
   - name: one-copy
     title: {en: "One replica, one lost", zh: 一份副本，毁掉一台}
     set: {cluster.topics.orders.replicas: [[1]], 'cluster.config."min.insync.replicas"': 1}
-    expect: {sent: 15, acked: 10, lost-acked: 10}
+    expect: {sent: 15, acked: 10, lost-acked: 10, failed: 5}
 lesson:
   id: two-copies-or-three
   title: {en: "Replication factor: two replicas or three?", zh: 副本数：两个还是三个}

@@ -38,4 +38,4 @@ variants:
   - name: today
     title: {en: Since KAFKA-14704, zh: KAFKA-14704 之后}
     set: {cluster.without: [KIP-320]}
-    expect: {acked: 4, lost-acked: 0, inconsistent-offset: 0, polled: 4}
+    expect: {acked: 4, lost-acked: 0, inconsistent-offset: 0, polled: 4, failed: 3}

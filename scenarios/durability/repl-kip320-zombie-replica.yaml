@@ -35,4 +35,4 @@ variants:
   - name: today
     title: {en: Since KAFKA-7395, zh: KAFKA-7395 之后}
     set: {cluster.without: []}
-    expect: {acked: 2, lost-acked: 0}
+    expect: {acked: 2, lost-acked: 0, failed: 1}

@@ -28,7 +28,7 @@ clients:
     consumer: {group.id: billing, auto.offset.reset: earliest, max.poll.interval.ms: 300}
     subscribe: orders
     process: {takes: 100ms, effect: charge, commit: after}
-expect: {acked: 5, dup-effect: {charge: ">= 10"}, rebalances: ">= 4"}
+expect: {acked: 5, dup-effect: {charge: 5}, dup-delivery: ">= 10", rebalances: ">= 4"}
 variants:
   - name: smaller-bites
     title: {en: "Two orders per poll", zh: 每次只取两笔}
@@ -85,8 +85,8 @@ lesson:
       until: end
       pace: express
       reveal:
-        en: "The cycle repeats: {count(rebalances)} rebalances, {count(dup-effect, charge)} duplicate charges and no progress."
-        zh: 周而复始：重平衡 {count(rebalances)} 次，多扣款 {count(dup-effect, charge)} 次，进度为零。
+        en: "The cycle repeats: {count(rebalances)} rebalances, {count(dup-effect, charge)} orders charged again and again, and no progress."
+        zh: 周而复始：重平衡 {count(rebalances)} 次，{count(dup-effect, charge)} 笔订单被反复扣款，进度为零。
     - try:
         en: "Your turn. Change one setting to stop the rebalance storm, so that each customer is charged once."
         zh: 轮到你了：平息这场风暴，让每位顾客只付一次款。只改一项配置。

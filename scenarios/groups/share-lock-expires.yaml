@@ -22,7 +22,7 @@ clients:
     share-consumer: {group.id: billing, share.acknowledgement.mode: explicit}
     subscribe: orders
     process: {takes: [{record: shop/2, is: 20s}, 200ms], effect: charge, commit: after}
-expect: {lost-effect: 0, dup-effect: 4}
+expect: {lost-effect: 0, dup-effect: 1, dup-delivery: 4}
 variants:
   - name: renew
     title: {en: "The member renews its lock", zh: "成员为锁续期"}
@@ -69,13 +69,13 @@ lesson:
     - ask: {en: "The first member charges the customer and accepts order 2. Every attempt takes 20 seconds. How many charges will there be?", zh: "第一个成员扣款并确认订单 2。每次处理都要 20 秒。这笔订单总共会扣几次款？"}
       answers:
         - text: {en: "Two: this accept ends the deliveries", zh: "两次：这次确认之后不再投递"}
-          right: {dup-effect: 1}
+          right: {dup-delivery: 1}
           why: {en: "The member no longer has the lock, so the leader rejects its acknowledgment.", zh: "它已经没有锁了，所以 Leader 拒绝它的确认。"}
         - text: {en: "Five: one for each delivery up to the limit", zh: "五次：每投递一次扣一次，直到上限"}
-          right: {dup-effect: 4}
+          right: {dup-delivery: 4}
       until: end
       pace: express
-      reveal: {en: "No acknowledgment arrives in time. After five deliveries and {count(dup-effect, charge)} duplicate charges, order 2 is archived.", zh: "没有一次确认来得及。投递五次、多扣款 {count(dup-effect, charge)} 次之后，订单 2 被归档。"}
+      reveal: {en: "No acknowledgment arrives in time. After five deliveries and five charges, order 2 is archived.", zh: "没有一次确认来得及。投递五次、扣款五次之后，订单 2 被归档。"}
     - compare: renew
       pace: express
       look: [dup-effect]

@@ -22,7 +22,7 @@ clients:
     share-consumer: {group.id: billing, share.acquire.mode: record_limit, max.poll.records: 1}
     subscribe: orders
     process: {takes: [{record: shop/1, is: 4s}, 1s], effect: charge, commit: after}
-expect: {processed: 5, lost-effect: 0, dup-effect: 0, order-key: 4}
+expect: {processed: 5, lost-effect: 0, dup-effect: 0, order-key: 1}
 variants:
   - name: consumer-group
     title: {en: "A consumer group", zh: "消费者组"}
@@ -63,7 +63,7 @@ lesson:
           right: {order-key: 0}
           why: {en: "The key selects the partition. A share group ignores it.", zh: "键只决定分区，共享组不看键。"}
         - text: {en: "Order 1", zh: "订单 1"}
-          right: {order-key: 4}
+          right: {order-key: 1}
       until: {record.processed: {record: shop/1}}
       pace: express
       reveal: {en: "Order 1 finishes last. The log is in order, but a share group does not guarantee the order of processing.", zh: "订单 1 最后完成。日志是有序的，但共享组不保证处理的顺序。"}

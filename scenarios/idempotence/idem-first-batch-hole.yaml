@@ -27,7 +27,7 @@ clients:
 faults:
   - when: {message.delivered: {api: Produce, kind: request, from: shop, to: broker-1}, nth: 1}
     do: {answer: NOT_ENOUGH_REPLICAS}
-expect: {acked: 4, lost-acked: 0, dup-log: 0, alarms: 1}
+expect: {acked: 4, lost-acked: 0, dup-log: 0, alarms: 1, failed: 1}
 variants:
   - name: one-in-flight
     title: {en: One request at a time, zh: 每次只有一个请求在途}
@@ -36,7 +36,7 @@ variants:
   - name: sent-again
     title: {en: "The application resends the order", zh: 应用自己重发}
     set: {'clients.shop."on.failure"': resend}
-    expect: {acked: 5, dup-log: 0, order-key: 4}
+    expect: {acked: 5, dup-log: 0, order-key: 1}
 lesson:
   id: the-first-of-five
   title: {en: "OUT_OF_ORDER_SEQUENCE_NUMBER on a new producer", zh: 新生产者与 OUT_OF_ORDER_SEQUENCE_NUMBER}

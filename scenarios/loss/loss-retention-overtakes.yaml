@@ -42,7 +42,7 @@ variants:
   - name: none
     title: {en: auto.offset.reset=none, zh: auto.offset.reset=none}
     set: {'clients.billing.consumer."auto.offset.reset"': none}
-    expect: {acked: 11, processed: 2, lost-acked: 0, lost-delivery: 0, lost-effect: 0, lost-silent: 0, reaches: [application.stopped]}
+    expect: {acked: 11, processed: 2, lost-acked: 0, lost-delivery: 0, lost-effect: 6, lost-silent: 0, waiting: 3, reaches: [application.stopped]}
   - name: two-weeks
     title: {en: "Two weeks of retention", zh: 主题保存两周}
     set: {'cluster.topics.orders.config."retention.ms"': 14s}

@@ -27,7 +27,7 @@ clients:
 faults:
   - {at: 10s, do: {shutdown: billing}, for: 1s}
   - {at: 20s, do: {shutdown: billing}, for: 1s}
-expect: {acked: 10, dup-effect: {charge: 2}, lost-effect: 0, commit-regress: 0}
+expect: {acked: 10, dup-effect: {charge: 1}, dup-delivery: 2, lost-effect: 0, commit-regress: 0}
 variants:
   - name: next
     title: {en: "Commit the next offset to read", zh: 提交下一条要读的}
@@ -77,7 +77,7 @@ lesson:
         - text: {en: None, zh: 没有}
           right: {dup-effect: {charge: 0}}
         - text: {en: "One for each restart", zh: 每次重启一次}
-          right: {dup-effect: {charge: 2}}
+          right: {dup-effect: {charge: 1}}
           why: {en: "It commits the offset after the last order, not that order's own offset.", zh: 它提交的是最后一笔之后的位置，而不是那一笔的。}
         - text: {en: "None, but the next new order is skipped", zh: 没有，但会漏掉下一笔新订单}
           right: {lost-effect: {charge: ">= 1"}}

@@ -30,7 +30,7 @@ clients:
     process: {takes: [{record: shop/2, is: 20s}, {is: 1ms}], effect: charge, commit: after}
 faults:
   - {at: 11s, do: {add-partitions: {topic: orders, to: 3}}}
-expect: {acked: 6, lost-effect: 0, dup-effect: 0, order-log: 0, order-key: 6}
+expect: {acked: 6, lost-effect: 0, dup-effect: 0, order-log: 0, order-key: 2}
 variants:
   - name: drained
     title: {en: "Drain the topic, then add the partition", zh: 先全部处理完，再增加分区}
@@ -74,8 +74,8 @@ lesson:
         en: "To the new partition: the key's hash is now taken modulo 3, not 2. That partition's consumer was idle and has already processed them."
         zh: 去了新分区：哈希现在对 3 取余，不再是 2。它的消费者正闲着，已经做完了。
     - say:
-        en: "Orders 2 and 3 finish only now. {count(order-key)} pairs of this customer's orders were swapped."
-        zh: 订单 2 和 3 这时才做完。这位顾客有 {count(order-key)} 对订单的顺序颠倒了。
+        en: "Orders 2 and 3 finish only now. {count(order-key)} of this customer's orders were processed after newer ones."
+        zh: 订单 2 和 3 这时才做完。这位顾客有 {count(order-key)} 笔订单排到了更新的订单后面。
       until: end
       pace: express
   takeaway:

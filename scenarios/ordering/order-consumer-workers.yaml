@@ -24,7 +24,7 @@ clients:
     consumer: {auto.offset.reset: earliest}
     assign: [orders/0]
     process: {takes: [{record: shop/1, is: 50ms}, {is: 1ms}], threads: {count: 2, by: record}, effect: charge}
-expect: {acked: 5, processed: 5, order-log: 0, order-key: 2, dup-effect: {charge: 0}, lost-effect: 0}
+expect: {acked: 5, processed: 5, order-log: 0, order-key: 1, dup-effect: {charge: 0}, lost-effect: 0}
 variants:
   - name: by-key
     title: {en: "Threads assigned by key", zh: 按键分给固定的线程}
@@ -81,8 +81,8 @@ lesson:
       focus: [billing]
       pace: express
       reveal:
-        en: "It charges it. {count(order-key)} pairs of customer 1's orders are now swapped. The log and poll() preserve ordering, but the threads don't."
-        zh: 照样处理。顾客 1 的订单颠倒了 {count(order-key)} 对。日志有序，拉取有序，处理却没有顺序。
+        en: "It charges it. {count(order-key)} of customer 1's orders came after newer ones. The log and poll() preserve ordering, but the threads don't."
+        zh: 照样处理。顾客 1 有 {count(order-key)} 笔订单排到了更新的订单后面。日志有序，拉取有序，处理却没有顺序。
     - compare: one-thread
       until: {record.effect: {record: shop/1}}
       pace: express
@@ -141,10 +141,10 @@ lesson:
         en: "Nothing. A hot key can use only one thread, no matter how many others are idle."
         zh: 没用。一个热点键只能用上一个线程，旁边再多线程也帮不上。
     - try:
-        en: "Finally, with threads assigned by key, make billing process two of one customer's orders out of sequence."
-        zh: 最后：在按键分线程时，让同一位顾客的两笔订单颠倒。
+        en: "Finally, with threads assigned by key, make billing process one customer's orders out of sequence, and none of them twice."
+        zh: 最后：在按键分线程时，让同一位顾客的两笔订单颠倒，但不重复处理任何一笔。
       in: by-key
-      goal: {order-key: ">= 1"}
+      goal: {order-key: ">= 1", dup-effect: 0}
       acts: {allow: [lose, crash], at.most: 1}
       hints:
         - {en: "How many threads process one customer's orders?", zh: 看同一位顾客的订单：有几个线程在处理？}

@@ -194,10 +194,10 @@ lesson:
         en: "Nothing failed. A delay alone is enough to reorder records from different producers."
         zh: 没有谁出错，只是晚了一点。晚一点就够了。
     - try:
-        en: "Now there is one producer, one partition and one thread again. Swap any two orders."
-        zh: 回到只排一条队的情形：让任意两笔订单颠倒。
+        en: "Now there is one producer, one partition and one thread again. Swap any two orders without repeating one."
+        zh: 回到只排一条队的情形：让任意两笔订单颠倒，但不重复任何一笔。
       in: triple
-      goal: {order-global: ">= 1"}
+      goal: {order-global: ">= 1", dup-effect: 0}
       acts: {allow: [lose, crash], at.most: 1}
       hints:
         - {en: "How many requests are in flight at the same time?", zh: 看同时在途的请求有几个。}

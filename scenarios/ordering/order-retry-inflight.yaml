@@ -31,7 +31,7 @@ expect:
   failed: 0
   retries: 1
   order-log: 3
-  order-key: 3
+  order-key: 1
   dup-log: 0
   lost-acked: 0
 variants:

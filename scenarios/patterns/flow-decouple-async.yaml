@@ -37,7 +37,7 @@ variants:
   - name: latest
     title: {en: Stats starts from the latest offset, zh: 统计只从新订单开始}
     set: {'clients.stats.consumer."auto.offset.reset"': latest}
-    expect: {acked: 40, failed: 0, processed: "< 80"}
+    expect: {acked: 40, failed: 0, processed: "< 80", lost-effect: ">= 1"}
 lesson:
   id: one-more-reader
   title: {en: "Decoupling: adding a consumer group", zh: 服务解耦}

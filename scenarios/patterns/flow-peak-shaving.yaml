@@ -28,7 +28,7 @@ clients:
     process: {takes: 5ms, effect: charge}
 services:
   till: {rate: 200/s, queue: 100, effect: charge}
-expect: {sent: 10000, processed: 2100, failed: 7900, dup-effect: {charge: 0}}
+expect: {sent: 10000, processed: 2100, failed: 7900, dup-effect: {charge: 0}, lost-unheard: 7900, guarantee: {orders: none}}
 variants:
   - name: queue
     title: {en: With a topic in between, zh: 中间放一个主题}
@@ -37,7 +37,7 @@ variants:
   - name: patient-till
     title: {en: "A long queue at checkout: callers time out, but are still charged", zh: 队列加长：调用方等不及走了，订单照样扣款}
     set: {services.till.queue: 10000}
-    expect: {sent: 10000, processed: 10000, failed: 0, unknown: ">= 1", dup-effect: {charge: 0}}
+    expect: {sent: 10000, processed: 10000, failed: 0, unknown: ">= 1", dup-effect: {charge: 0}, guarantee: {orders: none}}
 lesson:
   id: the-rush
   title: {en: Traffic spikes and load leveling, zh: 削峰填谷}

@@ -30,12 +30,12 @@ clients:
       fails: [{record: shop/3, until: 3s}]
       on.error: retry
       effect: charge
-expect: {acked: 5, lost-effect: 0, order-key: 0, dup-effect: {charge: 0}}
+expect: {acked: 5, lost-effect: 0, order-key: 0, dup-effect: {charge: 0}, guarantee: {repairs: none}}
 variants:
   - name: skip
     title: {en: Skip the record, zh: 跳过它}
     set: {'clients.billing.process."on.error"': skip}
-    expect: {acked: 5, processed: 4, lost-effect: {charge: 1}, order-key: 0}
+    expect: {acked: 5, processed: 4, lost-effect: {charge: 1}, order-key: 0, guarantee: {repairs: none}}
   - name: dead-letter
     title: {en: Send it to a dead letter topic and continue, zh: 写进另一个主题，继续往下}
     set: {'clients.billing.process."on.error"': {dead-letter: repairs}}
@@ -43,7 +43,7 @@ variants:
   - name: park-key
     title: {en: Park this customer's orders, zh: 搁置这位顾客的订单}
     set: {'clients.billing.process."on.error"': park-key}
-    expect: {acked: 5, processed: 5, lost-effect: 0, order-key: 0, dup-effect: {charge: 0}, reaches: [record.parked]}
+    expect: {acked: 5, processed: 5, lost-effect: 0, order-key: 0, dup-effect: {charge: 0}, guarantee: {repairs: none}, reaches: [record.parked]}
 lesson:
   id: the-poison
   title: {en: Poison messages and dead letter queues, zh: 毒丸消息}
@@ -144,9 +144,9 @@ lesson:
         en: "Immediately. Only customer 1's order 5 waits with order 3. Nothing is lost, and each customer's orders stay in sequence."
         zh: 马上。顾客 1 的订单 5 陪着订单 3 等。一笔不丢，谁的顺序也没乱，顾客 2 也不耽误。
     - try:
-        en: "Billing retries forever again. With one action, get customer 2's order 4 charged before order 3."
-        zh: 回到一直重试的那个：只操作一次，让顾客 2 的订单 4 在订单 3 之前扣款。
-      goal: {order-global: ">= 1"}
+        en: "Billing retries forever again. With one action, get customer 2's order 4 charged before order 3, and no order twice."
+        zh: 回到一直重试的那个：只操作一次，让顾客 2 的订单 4 在订单 3 之前扣款，且不重复扣款。
+      goal: {order-global: ">= 1", dup-effect: 0}
       acts: {allow: [crash, lose], at.most: 1}
       hints:
         - {en: "Where does billing resume after a crash?", zh: 看宕机之后，billing 从哪里继续。}

@@ -47,7 +47,7 @@ variants:
   - name: in-place
     title: {en: "Retry in place", zh: 原地重试}
     set: {'clients.billing.process."on.error"': retry}
-    expect: {acked: 4, lost-effect: 0, dup-effect: 0, order-key: 0}
+    expect: {acked: 4, lost-effect: 0, dup-effect: 0, order-key: 0, guarantee: {retry-5s: none}}
   - name: mixed-delays
     title: {en: "Two delays in one topic", zh: 两种延迟放在同一个主题}
     set: {clients.retrier.process.takes: [{record: shop/1, is: 20s}, {is: 1ms}]}

@@ -33,6 +33,7 @@ clients:
 faults:
   - {after: {batch.acknowledged: {record: shop/80000}, by: 10s}, do: {scale: {client: billing, instances: 1}}}
 expect:
+  guarantee: {returns: none}
   lost-acked: 0
   dup-log: 0
   compare:
@@ -49,37 +50,37 @@ variants:
     title: {en: "Without batching", zh: 不攒批}
     set: {'clients.shop.producer."batch.size"': 0, clients.shop.send.count: 8000}
     faults: [{after: {batch.acknowledged: {record: shop/8000}, by: 10s}, do: {scale: {client: billing, instances: 1}}}]
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
   - name: no-compression
     title: {en: "Without compression", zh: 不压缩}
     set: {'clients.shop.producer."compression.type"': none}
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
   - name: no-write-behind
     title: {en: "Without write-behind", zh: 不用延迟写（write-behind）}
     set: {'cluster.topics.orders.config."flush.messages"': 1}
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
   - name: no-order
     title: {en: "Without sequential I/O", zh: 随机读写磁盘}
     set: {cluster.disk.profile.pieces: 4KiB}
     # By then, everything has been written back, so only billing uses the disk.
     faults: [{after: {batch.acknowledged: {record: shop/80000}, by: 2min}, do: {scale: {client: billing, instances: 1}}}]
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
   - name: no-read-ahead
     title: {en: "Without read-ahead", zh: 不用预读}
     set: {'cluster.disk.profile."read.ahead"': off}
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
   - name: no-zero-copy
     title: {en: "Without zero-copy", zh: 不用零拷贝}
     set: {cluster.cpu.copies: four}
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
   - name: no-long-poll
     title: {en: "Without long polling", zh: 不用长轮询}
     set: {'clients.desk.consumer."fetch.max.wait.ms"': 0}
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
   - name: one-partition
     title: {en: "With one partition", zh: 只有一个分区}
     set: {cluster.topics.orders.replicas: [[1, 2, 3]], clients.billing.assign: [orders/0]}
-    expect: {lost-acked: 0}
+    expect: {lost-acked: 0, guarantee: {returns: none}}
 lesson:
   id: one-at-a-time
   title: {en: "Why is Kafka fast? Measuring each technique", zh: Kafka 为什么快：逐项测量}

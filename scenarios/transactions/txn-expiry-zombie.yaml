@@ -33,4 +33,4 @@ variants:
   - name: fixed
     title: {en: The timeout raises the epoch, zh: 超时会提高 epoch}
     set: {cluster.without: []}
-    expect: {polled: 0, torn-txn: 0, lost-acked: 0, reaches: [txn.failed]}
+    expect: {polled: 0, torn-txn: 0, lost-acked: 0, failed: 2, reaches: [txn.failed]}

@@ -27,4 +27,4 @@ clients:
   reader:
     consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
     assign: [ledger/0]
-expect: {polled: 2, aborted-read: 0, torn-txn: 0, hung-txn: 0, reaches: [txn.failed]}
+expect: {polled: 2, aborted-read: 0, torn-txn: 0, hung-txn: 0, failed: 2, reaches: [txn.failed]}

@@ -30,13 +30,13 @@ clients:
 faults:
   - {when: {message.sent: {from: bank, api: Produce}}, do: {delay: {by: 10s}}}
   - {when: {message.sent: {from: bank, api: Produce}, nth: 2}, do: {answer: INVALID_RECORD}}
-expect: {hung-txn: 1, unseen: 3, polled: 0}
+expect: {hung-txn: 1, unseen: 3, polled: 0, waiting: 4}
 variants:
   - name: verification
     title: {en: The leader verifies the transaction, zh: Leader 验证事务}
     set: {cluster.without: []}
-    expect: {hung-txn: 0, polled: 3}
+    expect: {hung-txn: 0, polled: 3, failed: 1}
   - name: version-2
     title: {en: With transaction version 2, zh: 使用事务版本 2}
     set: {cluster.without: [], 'cluster.features."transaction.version"': 2}
-    expect: {hung-txn: 0, polled: 3}
+    expect: {hung-txn: 0, polled: 3, failed: 1}

@@ -69,6 +69,7 @@ struct Finding {
     // The rest is set only if the failure is possible.
     std::string check;  ///< for `explain --check`
     std::string faults, cause, result;
+    std::vector<std::string> steps = {};  ///< each with its time
     std::string scenario_text;
     std::string scenario_path;  ///< set by whoever saves it
     std::vector<FileChange> fix;

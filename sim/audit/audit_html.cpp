@@ -91,9 +91,11 @@ std::string html_finding(const Finding& finding, const Wording& say, std::string
     const auto field = [&](const std::string& label, const std::string& content) {
         if (!content.empty()) html += fmt::format("<dt>{}</dt><dd>{}</dd>\n", label, content);
     };
-    field(say("Fault"), xml_text(finding.faults));
     field(say("Result"), xml_text(finding.result));
     field(say("Cause"), xml_text(finding.cause));
+    std::string steps;
+    for (const std::string& step : finding.steps) steps += xml_text(step) + "<br>";
+    field(say("Timeline"), steps);
     std::string fix;
     for (const FileChange& change : finding.fix)
         fix += fmt::format("<code><b>{}</b></code> <small>{}</small><br>",
@@ -149,6 +151,7 @@ std::string to_html(const Scan& scan) {
     const Wording say{scan.language};
     std::string html = fmt::format(
         "<!doctype html>\n<html lang=\"{0}\">\n<meta charset=\"utf-8\">\n"
+        "<meta name=\"generator\" content=\"Brokerscope\">\n"
         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
         "<title>{1}</title>\n<style>{2}</style>\n<h1>{1}</h1>\n",
         say.language(), say("Kafka configuration audit"), page_style);

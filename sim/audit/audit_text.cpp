@@ -90,9 +90,10 @@ private:
                         scenario::to_string(finding.models()), finding.runs),
                    "1") +
             "\n";
-        field(say_("Fault:"), finding.faults);
         field(say_("Result:"), finding.result);
         field(say_("Cause:"), finding.cause);
+        for (const std::string& step : finding.steps)
+            text_ += labeled("") + core::printable(step) + "\n";
         std::string label = say_("Fix:");
         // Commands and settings are not wrapped, so that they can be copied.
         for (const FileChange& change : finding.fix)

@@ -122,6 +122,12 @@ std::string why_no_setting_helps(const Finding& finding, const Setup& setup, con
         return say(
             "A consumer that processes before it commits will repeat records after a failure. Make "
             "its processing idempotent, for example with a unique key in its database.");
+    if (question == Question::order)
+        return say(
+            "After a crash or a pause, a consumer applies old records again, after newer ones. "
+            "Make "
+            "it skip the records that it has processed, for example with a unique key in its "
+            "database.");
     if (question == Question::exactly_once)
         return say(
             "Late requests and markers are ruled out only by Kafka 4.2 with a Java client of 4.0 "
@@ -196,10 +202,10 @@ std::string missing_guarantee(const Setup& setup, const Report& report, const Sy
                               const Wording& say) {
     for (const std::size_t symptom : wanted) {
         const CheckRow* row = symptoms[symptom].row_in(report);
-        if (row == nullptr || row->configured.given) continue;
-        return row->configured.because == because::without_replication_fix
+        if (row == nullptr || row->configured_for_readers.given) continue;
+        return row->configured_for_readers.because == because::without_replication_fix
                    ? missing_fixes(setup.release, say)
-                   : in_words({.because = row->configured.because}, say.language());
+                   : in_words({.because = row->configured_for_readers.because}, say.language());
     }
     return {};
 }

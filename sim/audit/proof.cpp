@@ -1,8 +1,8 @@
-// A failing run as a minimal scenario and three lines of explanation.
+// A failing run as a minimal scenario and its plain answer.
 
 #include "core/base/assert.h"
 #include "sim/audit/findings.h"
-#include "sim/explain/explanation.h"
+#include "sim/explain/recorded.h"
 #include "sim/explain/text/words.h"
 #include "sim/scenario/load.h"
 #include "sim/session/recording.h"
@@ -44,25 +44,19 @@ void add_proof(Finding& finding, const Setup& setup, const Symptom& symptom,
 
     const auto recording = Recording::make(std::move(shrunk.scenario));
     TraceReader reader(recording->store());
-    const std::vector<scenario::Scenario> no_variants;
     const auto explanation =
-        explain({.reader = reader,
-                 .graph = recording->graph(),
-                 .report = recording->report(),
-                 .scenario = recording->scenario(),
-                 .variants = no_variants},
-                {.check = finding.check, .language = say.language(), .is_brief = true});
+        explain(*recording, {.check = finding.check, .language = say.language(), .is_brief = true});
     ASSERT(explanation.has_value(), "a symptom that cannot be explained");
     finding.faults = faults_text(*recording, reader, say);
     const Counts& counts = recording->report().counts;
     finding.result =
         finding.question != Question::availability
-            ? explanation->headline
+            ? explanation->answer.headline
             : say("{} of {} sends failed.", counts.failed + counts.unknown, counts.sent);
-    // `faults` already lists the faults, so these are only the mechanisms and the guarantee.
-    for (const Sentence& reason : explanation->why)
-        finding.cause += (finding.cause.empty() ? "" : say.space()) + reason.text;
-    if (finding.cause.empty()) finding.cause = explanation->cause;
+    finding.cause = explanation->answer.cause;
+    for (const PlainAnswer::Step& step : explanation->answer.steps)
+        finding.steps.push_back(
+            fmt::format("{:>9}  {}", narrative::step_time(step.time), step.text));
 }
 
 }  // namespace brokerscope::sim::audit

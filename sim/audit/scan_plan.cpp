@@ -169,7 +169,7 @@ private:
         auto intake = take_in(*one.files, plan_.options_, topic);
         if (intake) {
             is_transactional_ = is_transactional_ || intake->setup.is_transactional();
-            one.scenario = scenario_text(intake->setup);
+            one.scenario = searched_text(intake->setup);
             one.intake = *std::move(intake);
             return plan_.cases_.push_back(std::move(one));
         }

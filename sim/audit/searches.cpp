@@ -37,7 +37,7 @@ std::uint64_t Searches::budget(const Models& models, bool is_long) const {
 
 const Evidence& Searches::search(const Setup& setup, const Models& models,
                                  const SymptomSet& enough) {
-    const std::string text = scenario_text(setup);
+    const std::string text = searched_text(setup);
     const std::uint64_t last = budget(models, is_long_);
     Evidence& evidence = done_[{text, models}];
     evidence.is_complete = evidence.runs >= last;
@@ -87,7 +87,7 @@ void Searches::extend(Evidence& evidence, const scenario::Scenario& scenario, co
 }
 
 const std::optional<Report>& Searches::run(const Setup& setup, const scenario::Scenario* like) {
-    std::string text = scenario_text(setup);
+    std::string text = searched_text(setup);
     if (like != nullptr && !like->faults.empty()) {
         text += "faults:\n";
         for (const scenario::Fault& fault : like->faults)
@@ -100,7 +100,7 @@ const std::optional<Report>& Searches::run(const Setup& setup, const scenario::S
         Run run(std::move(*loaded), {.record = false});
         run.finish([&] { return go_on(); });
         ++runs_;
-        if (run.has_ended() && run.boot_error().empty()) known->second = run.report();
+        if (run.has_ended() && run.error().empty()) known->second = run.report();
     }
     return known->second;
 }

@@ -208,6 +208,15 @@ std::string scenario_text(const Setup& setup, std::string_view id, std::string_v
                        consumer_text(setup) + processor_text(setup), expect);
 }
 
+std::string searched_text(const Setup& setup) {
+    // A producer or a cluster is not to blame if the consumer that stands in for a real one applies
+    // an old record again. Only a scenario that asks about order counts that.
+    return scenario_text(setup, "audit", "Audit",
+                         setup.consumer.file == nullptr
+                             ? "{guarantee: none}"
+                             : R"({guarantee: none, order-key: ">= 0"})");
+}
+
 std::string describe(const Setup& setup, const Wording& say) {
     const auto library = [](const SetupPart& client) {
         return client.is_librdkafka()       ? "librdkafka"

@@ -117,6 +117,8 @@ bool blocks_consumer_groups(const Setup& setup);
 /// A scenario without faults. `expect` is its YAML for that key.
 std::string scenario_text(const Setup& setup, std::string_view id = "audit",
                           std::string_view title = "Audit", std::string_view expect = "{}");
+/// The one that is searched. The audit reads the checks itself, so it names no guarantee.
+std::string searched_text(const Setup& setup);
 
 /// The settings that decide delivery, in one line.
 std::string describe(const Setup& setup, const Wording& say);

@@ -28,8 +28,13 @@ struct Symptom {
                 return client.name == "producer" &&
                        client.counts.failed + client.counts.unknown > 0;
             });
-        return std::ranges::any_of(
-            report.checks, [&](const CheckRow& row) { return row.name == check && row.found > 0; });
+        // Records that never reach the consumer are the subject of other questions.
+        const auto is_own = [&](const CheckRow::Kind& kind) {
+            return !kind.follows || question != Question::skipped;
+        };
+        return std::ranges::any_of(report.checks, [&](const CheckRow& row) {
+            return row.name == check && row.is_asked && std::ranges::any_of(row.kinds, is_own);
+        });
     }
 
     bool is_unjudged_in(const Report& report) const {

@@ -1,7 +1,7 @@
 brokerscope_library(sim/cli
     SOURCES account_file.cpp bench_command.cpp command.cpp command_help.cpp command_line.cpp compared_runs.cpp
-            disk_command.cpp dump_command.cpp early_exit.cpp explain_command.cpp export_command.cpp
-            export_picture.cpp gui_command.cpp library_commands.cpp manual_command.cpp output_files.cpp
+            disk_command.cpp dump_command.cpp early_exit.cpp explain_command.cpp explained_run.cpp
+            export_command.cpp export_picture.cpp gui_command.cpp library_commands.cpp manual_command.cpp output_files.cpp
             run_command.cpp self_test_command.cpp trace_commands.cpp trace_source.cpp verdict.cpp
             audit/audit_command.cpp audit/audited_paths.cpp crash_test/crash_test_command.cpp
             crash_test/crash_test_flags.cpp crash_test/crash_test_spec.cpp crash_test/program_files.cpp
@@ -11,7 +11,7 @@ brokerscope_library(sim/cli
             search/sweep_command.cpp search/sweep_scenarios.cpp
     DEPENDS sim/audit sim/crash_test sim/lessons/model sim/lessons/play
             sim/lessons/publish sim/lessons/lint sim/run sim/session/inspect sim/judge/verdict
-            sim/tell/report sim/explain sim/cli/bench sim/picture/export sim/picture/scene
+            sim/screen/problems sim/tell/report sim/explain sim/cli/bench sim/picture/export sim/picture/scene
             sim/picture/stage sim/session sim/serve sim/search/sweep sim/search/fault_search
             sim/scenario sim/judge/trace core/base sim/serve/security sim/audit/snapshot sim/audit/units
             sim/scenario/config_files sim/platform sim/serve/data core/config

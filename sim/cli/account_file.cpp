@@ -38,7 +38,7 @@ bool AccountFile::write(Run& run, const Report& report, const RecordList& list) 
                                      : core::Instant{report.virtual_time_ns};
     };
     WholeFile file(path);
-    write_account_csv({list, report.account, run.world().names()}, query, time_of,
+    write_account_csv({list, report.account, run.world().names()}, report.effects, query, time_of,
                       [&](std::string_view line) { file.write(core::as_bytes(line)); });
     const auto saved = file.finish();
     if (!saved) report_problem(saved.error());

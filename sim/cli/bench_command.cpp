@@ -338,6 +338,7 @@ void bench_library(const AddRow& row) {
     const std::int64_t began = platform::cpu_ns();
     int runs = 0;
     for (const LibraryEntry& entry : list_library(library_folder())) {
+        if (was_interrupted()) return;
         const auto story = scenario::load_file(entry.path);
         if (!story) continue;
         std::vector<std::string> variants{""};

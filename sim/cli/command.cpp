@@ -1,6 +1,7 @@
 #include "sim/cli/command.h"
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/platform/system.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/read/limits.h"
@@ -45,7 +46,7 @@ std::string find_seed_fault(const std::string& text) {
 
 /// The beginning of a file, by one byte longer than a scenario may be, so that a larger one shows.
 std::optional<std::string> read_beginning(const std::string& path) {
-    auto text = read_input_file(path, scenario::document_bytes_max + 1);
+    auto text = read_input_start(path, scenario::document_bytes_max + 1);
     return text ? std::optional(*std::move(text)) : std::nullopt;
 }
 
@@ -72,6 +73,15 @@ std::optional<std::string> read_scenario(const std::string& path) {
 
 }  // namespace
 
+std::string ScenarioChoice::command_line(std::string_view verb) const {
+    std::string line = fmt::format("brokerscope {} {}", verb, core::shell_word(name));
+    if (seed) line += fmt::format(" --seed {}", *seed);
+    if (!variant.empty()) line += " --variant " + core::shell_word(variant);
+    for (const std::string& set : sets)
+        line += " --set " + core::shell_word(scenario::set_to_show(set));
+    return core::printable(line);
+}
+
 void ScenarioChoice::add_to(CLI::App& command) {
     command.add_option("SCENARIO", name, "A library scenario ID, a file, or - for standard input")
         ->required();
@@ -92,8 +102,13 @@ void print_document(const nlohmann::ordered_json& json) {
 
 bool can_print() { return std::ferror(stdout) == 0; }
 
+config_files::Secrets& known_secrets() {
+    static config_files::Secrets secrets;
+    return secrets;
+}
+
 void complain(std::string_view text) {
-    std::fprintf(stderr, "%s\n", core::printable_lines(text).c_str());
+    std::fprintf(stderr, "%s\n", core::printable_lines(known_secrets().hide(text)).c_str());
 }
 
 void report_problem(std::string_view text) { complain("brokerscope: " + core::printable(text)); }
@@ -106,9 +121,9 @@ bool flush_output() {
     return false;
 }
 
-std::optional<core::Bytes> read_file(const std::string& path) {
-    const auto bytes = read_input_file(path);
-    if (bytes) return core::to_bytes(*bytes);
+std::optional<std::string> read_file(const std::string& path, std::size_t bytes_max) {
+    auto bytes = read_input_file(path, bytes_max);
+    if (bytes) return *std::move(bytes);
     report_problem(fmt::format("{}: cannot read: {}", path, bytes.error()));
     return std::nullopt;
 }
@@ -181,10 +196,15 @@ Progress::~Progress() {
     if (shown_ && terminal_) std::fprintf(stderr, "\r\x1b[K");
 }
 
+bool Progress::is_active() const { return !quiet_ && milliseconds_now() - began_ms_ >= 1000; }
+
 bool Progress::is_due() const {
-    const std::int64_t now = milliseconds_now();
     const std::int64_t interval = terminal_ ? 200 : 10'000;
-    return !quiet_ && now - began_ms_ >= 1000 && now - last_ms_ >= interval;
+    return is_active() && milliseconds_now() - last_ms_ >= interval;
+}
+
+void Progress::note(const std::string& lines) const {
+    std::fprintf(stderr, "%s%s", shown_ && terminal_ ? "\r\x1b[K" : "", lines.c_str());
 }
 
 void Progress::show(double done, std::string_view figures) {

@@ -3,6 +3,8 @@
 // interruption, and getting a scenario or a trace from what a person typed.
 
 #include "sim/judge/trace/files/trace_file.h"
+#include "sim/scenario/config_files/secret_values.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/scenario.h"
 
@@ -44,6 +46,8 @@ struct ScenarioChoice {
 
     /// Adds SCENARIO, --seed, --variant, --set.
     void add_to(CLI::App& command);
+    /// `brokerscope VERB` with this choice, to paste into a shell. Secrets are masked.
+    std::string command_line(std::string_view verb) const;
 };
 
 /// Everything goes to stdout through here; `flush_output` says whether it arrived. Who reads no
@@ -52,7 +56,9 @@ void print(std::string_view text);
 /// Prints the output of --json. Bytes that are not UTF-8 become U+FFFD.
 void print_document(const nlohmann::ordered_json& json);
 bool can_print();  ///< false: what is printed from now on goes nowhere
-/// Prints lines on stderr. Control characters other than line feeds are escaped.
+/// Those that the command has found in its input. Add to them only while there is one thread.
+config_files::Secrets& known_secrets();
+/// Prints lines on stderr, without secrets. Control characters other than line feeds are escaped.
 void complain(std::string_view text);
 /// Prints `brokerscope: TEXT` on stderr as exactly one line, whatever `text` contains.
 void report_problem(std::string_view text);
@@ -74,16 +80,17 @@ std::optional<LoadedScenario> read_chosen_scenario(const ScenarioChoice& choice)
 bool has_room(const LoadedScenario& loaded);
 
 /// Reads a file whole; complains and returns nothing if it cannot.
-std::optional<core::Bytes> read_file(const std::string& path);
+std::optional<std::string> read_file(const std::string& path,
+                                     std::size_t bytes_max = text_file_bytes_max);
 
 /// What made a run, for the header of its trace.
 TraceHeader trace_header(const LoadedScenario& scenario, const ScenarioChoice& choice);
 
 /// Ctrl-C was pressed, or whoever started us wants an end: finish what is sensible and leave with
-/// `exit_interrupted`.
+/// `exit_interrupted`. A second signal ends the process immediately.
 bool was_interrupted();
 void watch_for_interruption();
-/// The next one counts anew.
+/// For a command whose normal end is a signal. The next one is still the second.
 void forget_interruption();
 /// What no check foresaw ends with a sentence, too.
 void watch_for_lack_of_memory();
@@ -94,10 +101,14 @@ class Progress {
 public:
     Progress(const Common& common, std::string what);
     ~Progress();
+    /// False with --quiet, and in the first second, so that quick work shows only its result.
+    bool is_active() const;
     /// Would `show` say something now? Asked by who has to work for the figures.
     bool is_due() const;
     /// `done`: from 0, where nobody knows it, to 1.
     void show(double done, std::string_view figures);
+    /// Writes whole lines that stay above the progress line.
+    void note(const std::string& lines) const;
 
 private:
     std::string what_;

@@ -1,6 +1,7 @@
 #include "sim/cli/command_help.h"
 
 #include "core/base/assert.h"
+#include "sim/cli/output_files.h"
 #include "sim/explain/text/wrapped_text.h"
 
 #include <fmt/format.h>
@@ -150,6 +151,8 @@ void name_value(const CLI::App& command, CLI::Option& option) {
     auto name = names.find(command.get_name() + option.get_name());
     if (name == names.end()) name = names.find(option.get_name());
     ASSERT(name != names.end(), "an option has no row in value_names");
+    ASSERT(name->second != "FILE" || is_known_file_option(command, option),
+           "an option that takes a file has no row in file_options");
     option.option_text(std::string(name->second) + choices);
 }
 

@@ -60,6 +60,28 @@ std::vector<std::string> take_program(int& argc, char** argv) {
     return {separator + 1, end};
 }
 
+const CLI::Option* option_named(const CLI::App& app, const std::string& word) {
+    if (!word.starts_with('-')) return nullptr;
+    for (const CLI::App* command : app.get_subcommands())
+        if (const CLI::Option* option = option_named(*command, word)) return option;
+    return app.get_option_no_throw(word);
+}
+
+/// CLI11 would take `--acls` for the folder in `--data $UNSET --acls`, and so drop that option.
+bool has_all_values(const CLI::App& app, const std::vector<std::string>& words) {
+    for (std::size_t i = 1; i < words.size() && words[i - 1] != "--"; ++i) {
+        const CLI::Option* option = option_named(app, words[i - 1]);
+        const std::string next = words[i].substr(0, words[i].find('='));
+        if (option == nullptr || option->get_items_expected_min() == 0 ||
+            option_named(app, next) == nullptr)
+            continue;
+        report_problem(
+            fmt::format("{} needs a value, but the option {} follows it", words[i - 1], next));
+        return false;
+    }
+    return true;
+}
+
 /// Prints what CLI11 reports by exception: a usage error, the help or the version.
 int report_parse_result(const CLI::App& app, const CLI::ParseError& result) {
     std::ostringstream out, errors;
@@ -115,8 +137,9 @@ int run_command_line(int argc, char** argv) {
     add_gui(app, common, exit);
     describe_commands(app);
     // Runs before the subcommand does.
-    app.parse_complete_callback([&app] {
-        if (!check_output_files(app)) throw CLI::RuntimeError(exit_bad_input);
+    app.parse_complete_callback([&] {
+        if (!has_all_values(app, {argv + 1, argv + argc}) || !check_output_files(app))
+            throw CLI::RuntimeError(exit_bad_input);
     });
 
     if (const auto words = words_for_window(argc, argv)) return become_window(*words);

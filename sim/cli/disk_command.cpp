@@ -105,8 +105,8 @@ int export_disk(const Common& common, const DiskOptions& options) {
     while (run.now() < *at && !was_interrupted())
         if (!run.run_until(std::min(*at, run.now() + core::milliseconds(100)))) break;
     if (was_interrupted()) return exit_interrupted;
-    if (!run.boot_error().empty()) {
-        report_problem("the cluster was not up by time 0: " + run.boot_error());
+    if (!run.error().empty()) {
+        report_problem(run.error());
         return exit_bad_input;
     }
     if (run.has_ended() && run.now() < *at)

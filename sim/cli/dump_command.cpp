@@ -5,6 +5,7 @@
 #include "sim/picture/export/dump.h"
 #include "sim/serve/data/acknowledged_offsets.h"
 #include "sim/serve/data/description.h"
+#include "sim/serve/data/identity.h"
 
 #include <fmt/format.h>
 
@@ -21,7 +22,8 @@ namespace fs = std::filesystem;
 /// A data folder of `serve` has these next to Kafka's files.
 bool is_servers_own(const fs::path& file) {
     const std::string name = file.filename().generic_string();
-    return name == data::description_file || name == data::acknowledged_file || name == ".wipes";
+    return name == data::description_file || name == data::acknowledged_file ||
+           name == data::identity_file || name == ".wipes";
 }
 
 /// The files that `paths` name, those of a folder by name. Nothing, and told, if one cannot be had.
@@ -57,11 +59,12 @@ int dump_files(const Common& common, const std::vector<std::string>& paths) {
     int exit = exit_ok;
     for (const std::string& path : *files) {
         if (was_interrupted() || !can_print()) break;
-        const auto content = read_file(path);
+        constexpr std::size_t segment_bytes_max = std::size_t{2} << 30;
+        const auto content = read_file(path, segment_bytes_max);
         if (!content) return exit_bad_input;
         if (many && !common.json) print(fmt::format("==> {} <==\n", core::printable(path)));
         const DumpOutcome outcome =
-            dump(std::filesystem::path(path).filename().generic_string(), *content,
+            dump(std::filesystem::path(path).filename().generic_string(), core::as_bytes(*content),
                  common.json ? DumpFormat::json : DumpFormat::lines,
                  [&](std::string_view line) {
                      print((common.json ? std::string(line) : core::printable(line)) + "\n");

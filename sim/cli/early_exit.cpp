@@ -10,6 +10,7 @@
 
 #include <array>
 #include <atomic>
+#include <chrono>
 #include <exception>
 #include <mutex>
 #include <new>
@@ -28,6 +29,8 @@ struct TemporaryFile {
 constinit std::array<TemporaryFile, 8> temporary_files;
 constinit std::mutex temporary_files_mutex;  // for changes; signal handlers only read
 
+constexpr std::int64_t no_signal = INT64_MIN;
+constinit std::atomic<std::int64_t> first_signal_ms{no_signal};
 constinit std::atomic<bool> interrupted{false};
 constinit std::atomic<bool> exits_on_interruption{false};
 
@@ -66,8 +69,15 @@ void remove_temporary_files() {
 }
 
 void on_interruption() {
-    interrupted = true;
-    if (exits_on_interruption) exit_as_interrupted();
+    using namespace std::chrono;
+    // `timeout` and `npx` pass on a signal that the process has also got through its group.
+    constexpr std::int64_t echo_ms = 50;
+    const std::int64_t now =
+        duration_cast<milliseconds>(steady_clock::now().time_since_epoch()).count();
+    std::int64_t first = no_signal;
+    const bool is_first = first_signal_ms.compare_exchange_strong(first, now);
+    if (exits_on_interruption || (!is_first && now - first > echo_ms)) exit_as_interrupted();
+    if (is_first) interrupted = true;
 }
 
 bool is_lack_of_resources(const std::error_code& code) {
@@ -80,8 +90,8 @@ bool is_lack_of_resources(const std::error_code& code) {
 
 void exit_out_of_memory() {
     exit_with(exit_bad_input,
-              "brokerscope: out of memory. Use fewer or smaller records, or raise the memory limit "
-              "(ulimit -v).\n");
+              "brokerscope: out of memory. Use fewer or smaller records or fewer partitions, or "
+              "raise the memory limit (ulimit -v).\n");
 }
 
 void exit_on_exception() {

@@ -1,23 +1,12 @@
 // explain: what went wrong in a run, why, and what would have prevented it.
 
-#include "core/base/printable.h"
-#include "sim/cli/command.h"
 #include "sim/cli/early_exit.h"
+#include "sim/cli/explained_run.h"
 #include "sim/cli/trace_source.h"
-#include "sim/explain/explanation.h"
-#include "sim/explain/rerun/trial.h"
-#include "sim/platform/system.h"
-#include "sim/run/guests/acts_from_outside.h"
-#include "sim/session/recording.h"
-#include "sim/session/stored_run.h"
-
-#include <fmt/format.h>
+#include "sim/scenario/check_table.h"
 
 #include <algorithm>
-#include <atomic>
-#include <functional>
 #include <memory>
-#include <thread>
 
 namespace brokerscope::sim::cli {
 
@@ -30,125 +19,35 @@ struct ExplainOptions {
     bool full = false;
 };
 
-/// What is explained: a run that has ended, with its scenario's other forms.
-struct Explained {
-    std::shared_ptr<const Recording> recording;
-    std::vector<scenario::Scenario> variants;
-    decltype(cause::Reruns::load) load = {};
-};
-
-/// The scenario's other forms: each variant, and the story itself where a variant is asked for.
-std::vector<scenario::Scenario> other_forms(
-    const scenario::Scenario& scenario,
-    const std::function<std::expected<scenario::Scenario, scenario::Diagnostics>(
-        const std::string& variant)>& load) {
-    std::vector<std::string> names{""};
-    for (const scenario::VariantInfo& variant : scenario.variants) names.push_back(variant.name);
-    std::vector<scenario::Scenario> variants;
-    for (const std::string& name : names) {
-        if (name == scenario.variant) continue;
-        auto variant = load(name);
-        if (variant) variants.push_back(std::move(*variant));
+/// Empty if there is no fix, or no scenario file that `run` could change.
+std::string rerun_with_fix(ScenarioChoice choice, const ExplainedRun& run) {
+    const PlainAnswer& answer = run.explanation.answer;
+    if (run.is_from_trace || (answer.settings.empty() && !answer.variant)) return {};
+    choice.variant = answer.variant.value_or(choice.variant);
+    choice.sets.insert(choice.sets.end(), answer.settings.begin(), answer.settings.end());
+    if (answer.outdates_expectations) {
+        const std::string& check = run.explanation.measure;
+        choice.sets.push_back(std::ranges::contains(check_names, check)
+                                  ? "expect={" + check + ": 0}"
+                                  : "expect={guarantee: at-least-once}");
     }
-    return variants;
-}
-
-/// A trace file explains the run that it holds, by its stored events.
-std::expected<Explained, Exit> read_trace_file(const std::string& path) {
-    auto stored = read_intact_trace(path);
-    if (!stored) return std::unexpected(stored.error());
-    if (!stored->has_ended())
-        report_problem(
-            fmt::format("warning: the run in {} was stopped early. Records that were still in "
-                        "flight may be reported as lost, and later findings are missing.",
-                        path));
-    auto variants = other_forms(stored->scenario, [&](const std::string& variant) {
-        return scenario_of(stored->trace.header, path, variant);
-    });
-    return Explained{Recording::of(std::move(*stored)), std::move(variants)};
-}
-
-std::expected<Explained, Exit> run_scenario(const ScenarioChoice& choice) {
-    const auto loaded = load_with_text(choice);
-    if (!loaded) return std::unexpected(exit_bad_input);
-    Explained made;
-    made.recording = Recording::make(loaded->scenario, {}, [] { return !was_interrupted(); });
-    if (!made.recording) return std::unexpected(exit_bad_input);
-    if (!made.recording->complaint().empty()) {
-        complain(fmt::format("{}: {}", core::printable(loaded->path), made.recording->complaint()));
-        return std::unexpected(exit_bad_input);
-    }
-    made.variants = other_forms(loaded->scenario, [&](const std::string& variant) {
-        return scenario::load(loaded->text, loaded->path, {variant, choice.sets, choice.seed});
-    });
-    made.load = [text = loaded->text, path = loaded->path, choice](const cause::Options& options) {
-        scenario::LoadOptions changed{choice.variant, choice.sets, choice.seed};
-        changed.sets.insert(changed.sets.end(), options.begin(), options.end());
-        auto rerun = scenario::load(text, path, changed);
-        return rerun ? std::optional(std::move(*rerun)) : std::nullopt;
-    };
-    return made;
-}
-
-/// Calls `job(0)` to `job(count - 1)` on as many threads as there are cores.
-void run_on_all_cores(std::size_t count, const std::function<void(std::size_t)>& job) {
-    std::atomic<std::size_t> next = 0;
-    const auto work = [&] {
-        try {
-            for (std::size_t index = next++; index < count; index = next++) job(index);
-        } catch (...) {
-            exit_on_exception();
-        }
-    };
-    const std::size_t threads = std::min<std::size_t>(count, std::thread::hardware_concurrency());
-    std::vector<std::jthread> workers;
-    for (std::size_t i = 1; i < threads; ++i) workers.emplace_back(work);
-    work();
+    return (choice.name == "-" ? "… | " : "") + choice.command_line("run");
 }
 
 int explain_run(const Common& common, const ExplainOptions& options) {
     exit_immediately_on_interruption();
-    const auto is_trace = names_trace(options.choice);
-    if (!is_trace) return exit_bad_input;
-    const auto explained =
-        *is_trace ? read_trace_file(options.choice.name) : run_scenario(options.choice);
-    if (!explained) return explained.error();
-    const Recording& recording = *explained->recording;
-    TraceReader reader(recording.store());
-    const scenario::Scenario whole = with_acts(recording.scenario());
-    auto progress = std::make_unique<Progress>(common, options.choice.name);
-    const auto go_on = [&, owner = std::this_thread::get_id(),
-                        shows = platform::is_terminal(stderr)] {
-        if (shows && std::this_thread::get_id() == owner)
-            progress->show(0, "rerunning to find the cause");
-        return !was_interrupted();
-    };
-    std::optional<cause::Reruns> reruns = reruns_of(recording, go_on);
-    if (reruns) {
-        reruns->for_each = run_on_all_cores;
-        // The file's own faults may name steps and messages, which differ in a changed run.
-        if (!reruns->needs_control) reruns->load = explained->load;
-    }
     const bool is_brief = !options.full && !common.json && !common.verbose;
-    const auto explanation = explain({.reader = reader,
-                                      .graph = recording.graph(),
-                                      .report = recording.report(),
-                                      .scenario = whole,
-                                      .variants = explained->variants,
-                                      .reruns = reruns ? &*reruns : nullptr,
-                                      .program = recording.program()},
-                                     {.check = options.check,
-                                      .record = options.record,
-                                      .language = common.language,
-                                      .is_brief = is_brief});
-    progress.reset();
-    if (!explanation) {
-        report_problem(explanation.error());
-        return exit_bad_input;
-    }
-    print(common.json ? to_json(*explanation, 1) + "\n"
-          : is_brief  ? to_brief_text(*explanation, common.language, common.colour)
-                      : to_text(*explanation, common.language, common.colour));
+    const auto run = explain_choice(common, options.choice,
+                                    {.check = options.check,
+                                     .record = options.record,
+                                     .language = common.language,
+                                     .is_brief = is_brief});
+    if (!run) return run.error();
+    const Explanation& explanation = run->explanation;
+    print(common.json ? to_json(explanation, 1) + "\n"
+          : is_brief  ? to_brief_text(explanation, common.language, common.colour,
+                                      rerun_with_fix(options.choice, *run))
+                      : to_text(explanation, common.language, common.colour));
     return exit_ok;
 }
 
@@ -168,7 +67,7 @@ void add_explain(CLI::App& app, const Common& common, int& exit) {
                      "Explain what happened to one record, such as shop/3")
         ->excludes(check);
     command->add_flag("--full", options->full,
-                      "Add Kafka's log lines and metrics, and the changes that did not help");
+                      "Add every step and rerun, and Kafka's log lines and metrics");
     command->callback([&common, &exit, options] { exit = explain_run(common, *options); });
 }
 

@@ -2,15 +2,23 @@
 
 #include "sim/cli/command.h"
 #include "sim/cli/early_exit.h"
+#include "sim/cli/explained_run.h"
 #include "sim/cli/export_picture.h"
 #include "sim/cli/trace_source.h"
 #include "sim/judge/trace/causes/causal_graph.h"
+#include "sim/judge/trace/files/output_kind.h"
 #include "sim/judge/trace/files/whole_file.h"
+#include "sim/lessons/model/load.h"
+#include "sim/lessons/publish/written_lesson.h"
 #include "sim/picture/export/dot.h"
 #include "sim/picture/export/jsonl.h"
 #include "sim/picture/export/pcap.h"
 #include "sim/picture/export/sqlite.h"
+#include "sim/run/guests/acts_from_outside.h"
+#include "sim/screen/problems/postmortem.h"
+#include "sim/search/sweep/shrink.h"
 #include "sim/session/inspect/figure_series.h"
+#include "sim/session/library.h"
 #include "sim/session/recording.h"
 #include "sim/session/replay.h"
 
@@ -32,6 +40,7 @@ struct ExportOptions {
     std::string out;
     std::string record;
     bool decodable = false;
+    bool without_lesson = false;
     PictureOptions picture;
 };
 
@@ -108,9 +117,9 @@ std::expected<ToRun, Exit> find_what_to_run(const ExportOptions& options) {
     return ToRun{std::move(stored->scenario), std::move(stored->trace)};
 }
 
-bool has_booted(const Run& run) {
-    if (run.boot_error().empty()) return true;
-    report_problem("the cluster was not up by time 0: " + run.boot_error());
+bool has_result(const Run& run) {
+    if (run.error().empty()) return true;
+    report_problem(run.error());
     return false;
 }
 
@@ -135,7 +144,7 @@ int export_pcap(const ExportOptions& options) {
     run.world().subscribe(capture);
     run.world().network().set_tap(&capture);
     run.finish([&] { return !was_interrupted() && capture.good(); });
-    if (!has_booted(run)) return exit_bad_input;
+    if (!has_result(run)) return exit_bad_input;
     // With other versions it is another run on purpose.
     if (!options.decodable && capture.good()) complain_of_deviation(*what, run);
     return out.finish();
@@ -152,7 +161,7 @@ int export_sqlite(const ExportOptions& options) {
         database.add_figure(sample.time, sample.node, sample.name, sample.value);
     });
     series.finish(interval, [] { return !was_interrupted(); });
-    if (!has_booted(run)) return exit_bad_input;
+    if (!has_result(run)) return exit_bad_input;
     if (was_interrupted()) return exit_interrupted;
     complain_of_deviation(*what, run);
     TraceReader reader = run.recorder().reader();
@@ -208,12 +217,6 @@ std::expected<std::shared_ptr<const Recording>, Exit> record(const ScenarioChoic
 }
 
 int export_picture(const ExportOptions& options) {
-    const bool is_page = options.to == "html";
-    if (is_page && !is_trace_file(options.choice.name)) {
-        const auto page = html_of(options.choice, options.picture);
-        if (page) return write_whole(*page, options);
-        return was_interrupted() ? exit_interrupted : exit_bad_input;
-    }
     const auto recorded = record(options.choice);
     if (!recorded) return recorded.error();
     const std::shared_ptr<const Recording>& recording = *recorded;
@@ -221,9 +224,42 @@ int export_picture(const ExportOptions& options) {
         report_problem(recording->complaint());
         return exit_bad_input;
     }
-    if (is_page) return write_whole(html_of(*recording, options.picture), options);
     const auto text = svg_of(*recording, options.picture);
     return text ? write_whole(*text, options) : int{exit_bad_input};
+}
+
+int export_postmortem(const Common& common, const ExportOptions& options) {
+    auto run = explain_choice(common, options.choice, {.language = common.language});
+    if (!run) return run.error();
+    const Incident incident{run->recording, std::move(run->explanation),
+                            run->is_from_trace ? options.choice.command_line("replay") : ""};
+    if (options.to == "markdown")
+        return write_whole(
+            sealed(postmortem_markdown(incident, common.language), OutputKind::postmortem),
+            options);
+    return write_whole(
+        postmortem_html(incident, common.language, scene::theme_named(options.picture.theme)),
+        options);
+}
+
+/// A lesson's page, if that is what the name stands for; else a post-mortem.
+int export_page(const Common& common, ExportOptions options) {
+    const std::string name = options.choice.name;
+    if (name == "-" || find_scenario(name)) return export_postmortem(common, options);
+    const lesson::Library library = lesson::load_library(library_folder());
+    const lesson::Lesson* found = library.find(name);
+    if (found != nullptr && !options.without_lesson) {
+        const auto prepared = lesson::prepare(*found);
+        if (!prepared) {
+            complain(prepared.error());
+            return exit_bad_input;
+        }
+        return write_whole(lesson::html_of(**prepared, library.glossary, common.language,
+                                           scene::theme_named(options.picture.theme)),
+                           options);
+    }
+    if (found != nullptr) options.choice.name = found->scenario;
+    return export_postmortem(common, options);
 }
 
 int export_run(const Common& common, const ExportOptions& options) {
@@ -236,6 +272,8 @@ int export_run(const Common& common, const ExportOptions& options) {
         report_problem("--decodable applies only to --to pcap");
         return exit_bad_input;
     }
+    if (options.to == "markdown") return export_postmortem(common, options);
+    if (options.to == "html") return export_page(common, options);
     if (options.to == "pcap") return export_pcap(options);
     if (options.to == "sqlite") return export_sqlite(options);
     if (options.to == "dot") return export_dot(options);
@@ -247,13 +285,13 @@ int export_run(const Common& common, const ExportOptions& options) {
 
 void add_export(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
-        app.add_subcommand("export", "Export a run as pcap, JSONL, SQLite, DOT, SVG or HTML");
+        app.add_subcommand("export", "Export a run as a post-mortem, or for other tools");
     auto options = std::make_shared<ExportOptions>();
     options->choice.add_to(*command);
     accept_trace(*command);
     command->add_option("--to", options->to, "The output format")
         ->required()
-        ->check(CLI::IsMember({"pcap", "jsonl", "sqlite", "dot", "svg", "html"}));
+        ->check(CLI::IsMember({"markdown", "pcap", "jsonl", "sqlite", "dot", "svg", "html"}));
     command->add_option("--out", options->out, "Write to this file (default: stdout)");
     command->add_flag("--decodable", options->decodable,
                       "For pcap: limit clients to API versions that Wireshark 4.0 decodes");
@@ -270,8 +308,8 @@ void add_export(CLI::App& app, const Common& common, int& exit) {
         ->check(CLI::IsMember({"light", "dark", "projector"}));
     command->add_option("--size", options->picture.size,
                         "For svg: the size in pixels (default: 1280x720)");
-    command->add_flag("--no-lesson", options->picture.without_lesson,
-                      "For html: export only the run, without the scenario's lesson");
+    command->add_flag("--no-lesson", options->without_lesson,
+                      "For html of a lesson: write the post-mortem of its scenario instead");
     command->callback([&common, &exit, options] {
         options->picture.language = common.language;
         exit = export_run(common, *options);

@@ -1,16 +1,13 @@
 #include "sim/cli/export_picture.h"
 
 #include "sim/cli/command.h"
-#include "sim/lessons/model/load.h"
-#include "sim/lessons/publish/html_page.h"
 #include "sim/picture/export/svg.h"
 #include "sim/picture/scene/camera.h"
-#include "sim/picture/scene/logs/logs.h"
+#include "sim/picture/scene/partition_nodes.h"
 #include "sim/picture/scene/timeline/timeline.h"
 #include "sim/picture/scene/visible.h"
 #include "sim/picture/stage/stage.h"
 #include "sim/scenario/format/forms.h"
-#include "sim/session/library.h"
 
 #include <fmt/format.h>
 
@@ -95,39 +92,14 @@ std::optional<std::string> svg_of(const Recording& recording, const PictureOptio
     if (!moment) return std::nullopt;
     const scene::Look look{
         .theme = scene::theme_named(options.theme), .language = options.language, .size = *size};
+    stage::Options staging{.program = recording.program()};
+    if (const auto all = scene::partitions_in_order(*moment);
+        options.view == "logs" && !all.empty())
+        staging.zoom = scene::partition_text(all.front(), recording.names());
     const scene::DrawList list = options.view == "timeline" ? timeline_of(camera, *moment, look)
-                                 : options.view == "logs"
-                                     ? scene::logs(*moment, look)
-                                     : stage::draw(*moment, look, {.program = recording.program()});
+                                                            : stage::draw(*moment, look, staging);
     return to_svg(list, {.title = recording.scenario().title.in(options.language),
                          .language = options.language});
-}
-
-std::optional<std::string> html_of(const ScenarioChoice& choice, const PictureOptions& options) {
-    const scene::Theme& theme = scene::theme_named(options.theme);
-    const bool as_written = choice.variant.empty() && choice.sets.empty() && !choice.seed;
-    if (as_written && !options.without_lesson) {
-        const lesson::Library library = lesson::load_library(library_folder());
-        for (const lesson::Lesson& one : library.lessons) {
-            if (one.id != choice.name && one.scenario != choice.name && one.path != choice.name)
-                continue;
-            const auto prepared = lesson::prepare(one);
-            if (prepared)
-                return lesson::html_of(**prepared, library.glossary, options.language, theme);
-            complain(prepared.error());
-            return std::nullopt;
-        }
-    }
-    auto scenario = load(choice);
-    if (!scenario) return std::nullopt;
-    const auto recording =
-        Recording::make(std::move(*scenario), {}, [] { return !was_interrupted(); });
-    if (!recording) return std::nullopt;
-    return html_of(*recording, options);
-}
-
-std::string html_of(const Recording& recording, const PictureOptions& options) {
-    return lesson::html_of(recording, options.language, scene::theme_named(options.theme));
 }
 
 }  // namespace brokerscope::sim::cli

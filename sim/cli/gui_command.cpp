@@ -35,7 +35,7 @@ std::expected<std::string, std::string> fragment_for(const std::string& name,
                                                      std::map<std::string, std::string>& files) {
     if (std::ranges::count(list_library(library_folder()), name, &LibraryEntry::id) > 0)
         return "#scenario=" + name;
-    const auto bytes = read_input_file(name);
+    const auto bytes = is_trace_file(name) ? read_trace_bytes(name) : read_input_file(name);
     if (!bytes) return std::unexpected(name + ": " + bytes.error());
     std::string address;
     for (const char c : security::random_bytes(16))
@@ -97,12 +97,14 @@ int serve_web_app(const std::string& app, std::vector<std::string> arguments) {
 int become_window(const std::vector<std::string>& arguments) {
     const std::string program = program_folder() + "/brokerscope-gui";
     if (!platform::identity_of(program)) {
-        if (const std::string app = lesson::web_app_folder(); !app.empty())
-            return serve_web_app(app, arguments);
+        const auto app = lesson::web_app_folder();
+        if (app && !app->empty()) return serve_web_app(*app, arguments);
         report_problem(
-            fmt::format("the GUI is not installed: {} is missing. Install the brokerscope-gui "
-                        "package, or build it with `./dev run` in a checkout.",
-                        program));
+            !app ? app.error()
+                 : fmt::format(
+                       "the GUI is not installed: {} is missing. Install the brokerscope-gui "
+                       "package, or build it with `./dev run` in a checkout.",
+                       program));
         return exit_bad_input;
     }
     std::vector<std::string> words = {program};

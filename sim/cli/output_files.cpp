@@ -1,7 +1,9 @@
 #include "sim/cli/output_files.h"
 
+#include "core/base/hash.h"
 #include "sim/cli/command.h"
 #include "sim/cli/early_exit.h"
+#include "sim/judge/trace/files/output_kind.h"
 #include "sim/judge/trace/files/output_target.h"
 #include "sim/judge/trace/files/whole_file.h"
 #include "sim/platform/files.h"
@@ -10,10 +12,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <cerrno>
 #include <filesystem>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -23,14 +29,66 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_output_option(std::string_view command, std::string_view option) {
-    // Elsewhere FILE is an input.
-    if (option == "FILE") return command == "new";
-    if (option == "--sarif" || option == "--write-baseline" || option == "--snapshot")
-        return command == "audit";
-    if (option == "--save") return command == "crash-test";
-    return option == "--out" || option == "--trace" || option == "--junit" || option == "--html" ||
-           option == "--account" || option == "--ready-file" || option == "--control";
+struct FileOption {
+    std::string_view command;  ///< empty: any other
+    std::string_view option;
+    enum class Use : std::uint8_t {
+        read,
+        replaced,  ///< if it is of `kind`
+        created,   ///< its command rejects whatever exists there
+    } use = Use::read;
+    OutputKind kind = {};
+};
+
+std::span<const FileOption> file_options() {
+    using enum FileOption::Use;
+    using enum OutputKind;
+    static constexpr auto options = std::to_array<FileOption>({
+        {"disk", "--out", created},
+        {"new", "FILE", created},
+        {"serve", "--control", created},
+        {"crash-test", "--save", created},
+        {"show", "--out", created},
+        {"export", "--out", replaced},
+        {"shrink", "--out", replaced, scenario},
+        {"sweep", "--out", replaced, sweep},
+        {"merge", "--out", replaced, sweep},
+        {"", "--account", replaced, account},
+        {"", "--gradescope", replaced, gradescope},
+        {"", "--html", replaced, html},
+        {"", "--junit", replaced, junit},
+        {"", "--ready-file", replaced, ready_file},
+        {"", "--sarif", replaced, sarif},
+        {"", "--snapshot", replaced, snapshot},
+        {"", "--trace", replaced, trace},
+        {"", "--write-baseline", replaced, baseline},
+        {"", "--baseline"},
+        {"", "--command-config"},
+        {"", "--file"},
+        {"", "--only"},
+        {"", "--roster"},
+        {"", "--template"},
+        {"", "--users"},
+    });
+    return options;
+}
+
+const FileOption* file_option_of(const CLI::App& command, const CLI::Option& option) {
+    for (const FileOption& one : file_options())
+        if (one.option == option.get_name() &&
+            (one.command.empty() || one.command == command.get_name()))
+            return &one;
+    return nullptr;
+}
+
+/// That of `export` is its `--to`, which CLI11 has checked.
+OutputKind kind_written(const CLI::App& command, const FileOption& option) {
+    using enum OutputKind;
+    if (command.get_name() != "export") return option.kind;
+    const std::map<std::string, OutputKind> formats{
+        {"pcap", pcap}, {"jsonl", jsonl}, {"sqlite", sqlite},      {"dot", dot},
+        {"svg", svg},   {"html", html},   {"markdown", postmortem}};
+    return formats.at(command.get_option("--to")->as<std::string>());
 }
 
 using platform::FileIdentity;
@@ -39,6 +97,7 @@ using platform::identity_of;
 struct NamedOutput {
     std::string option;
     std::string path;
+    std::optional<OutputKind> kind;  ///< of the file that it may replace
 };
 
 struct CommandFiles {
@@ -53,10 +112,16 @@ CommandFiles& command_files() {
 }
 
 void collect_outputs(const CLI::App& command, std::vector<NamedOutput>& outputs) {
-    for (const CLI::Option* option : command.get_options())
+    for (const CLI::Option* option : command.get_options()) {
+        const FileOption* known = file_option_of(command, *option);
+        if (known == nullptr || known->use == FileOption::Use::read) continue;
         for (const std::string& value : option->results())
-            if (!value.empty() && is_output_option(command.get_name(), option->get_name()))
-                outputs.push_back({option->get_name(), value});
+            if (!value.empty())
+                outputs.push_back({option->get_name(), value,
+                                   known->use == FileOption::Use::replaced
+                                       ? std::optional(kind_written(command, *known))
+                                       : std::nullopt});
+    }
     for (const CLI::App* subcommand : command.get_subcommands())
         collect_outputs(*subcommand, outputs);
 }
@@ -99,6 +164,10 @@ bool check_output_files(const CLI::App& app) {
     collect_outputs(app, outputs);
     watch_input_files(protect_input);
     output_hooks().is_input = is_input;
+    // Before the kinds are checked, because this is the more exact complaint.
+    for (const CLI::App* command : app.get_subcommands())
+        for (const CLI::Option* option : command->get_options())
+            if (option->get_positional()) std::ranges::for_each(option->results(), protect_input);
     for (auto output = outputs.begin(); output != outputs.end(); ++output) {
         for (auto earlier = outputs.begin(); earlier != output; ++earlier) {
             if (!overwrite_each_other(earlier->path, output->path)) continue;
@@ -107,8 +176,30 @@ bool check_output_files(const CLI::App& app) {
                             earlier->option, earlier->path, output->option, output->path));
             return false;
         }
+        const std::string why =
+            output->kind ? why_not_replaceable(output->path, *output->kind) : "";
+        if (why.empty()) continue;
+        report_problem(output->option + " " + why);
+        return false;
     }
     return true;
+}
+
+bool is_known_file_option(const CLI::App& command, const CLI::Option& option) {
+    return file_option_of(command, option) != nullptr;
+}
+
+std::expected<platform::File, std::string> claim_output(const std::string& path) {
+    if (path.empty() || !is_ordinary_file(path)) return {};
+    // The output itself cannot hold the lock, because writing replaces it.
+    const fs::path target = find_output_target(path).path;
+    const std::string name =
+        fmt::format(".brokerscope-{:016x}.lock", core::hash64(target.filename().generic_string()));
+    platform::File lock = platform::File::claim((target.parent_path() / name).generic_string());
+    // Any other error is one that writing the output reports, or does not mind.
+    if (lock || errno != EWOULDBLOCK) return lock;
+    return std::unexpected(
+        fmt::format("another server is using {}. Stop that server, or choose another file.", path));
 }
 
 bool is_ordinary_file(const std::string& path) {
@@ -127,6 +218,17 @@ bool write_output_file(const std::string& path, std::string_view content) {
     const auto written = write_whole_file(path, content);
     if (!written) report_problem(written.error());
     return written.has_value();
+}
+
+std::string save_scenario(const std::string& folder, const std::string& stem,
+                          std::string_view text) {
+    std::string path = (fs::path(folder) / (stem + ".yaml")).generic_string();
+    for (int number = 2;
+         is_input(path) || !why_not_replaceable(path, OutputKind::scenario).empty() ||
+         (was_interrupted() && identity_of(path));
+         ++number)
+        path = (fs::path(folder) / fmt::format("{}.{}.yaml", stem, number)).generic_string();
+    return write_output_file(path, sealed(text)) ? path : "";
 }
 
 }  // namespace brokerscope::sim::cli

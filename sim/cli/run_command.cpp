@@ -2,17 +2,16 @@
 // figures of several runs.
 
 #include "core/base/printable.h"
-#include "core/base/shell_word.h"
 #include "sim/cli/account_file.h"
 #include "sim/cli/command.h"
 #include "sim/cli/compared_runs.h"
 #include "sim/cli/output_files.h"
 #include "sim/cli/verdict.h"
 #include "sim/judge/account/record_list.h"
+#include "sim/language/speech.h"
 #include "sim/run/run.h"
 #include "sim/run/run_progress.h"
 #include "sim/scenario/format/forms.h"
-#include "sim/scenario/write/stored_text.h"
 #include "sim/session/confirmed.h"
 #include "sim/session/stored_run.h"
 #include "sim/tell/report/report_text.h"
@@ -51,29 +50,19 @@ void report_assertion(std::string_view) {
     if (!replay_line().empty()) complain("replay: " + replay_line());
 }
 
-std::string command_line(const ScenarioChoice& choice, std::uint64_t seed) {
-    std::string line =
-        fmt::format("brokerscope run {} --seed {}", core::shell_word(choice.name), seed);
-    if (!choice.variant.empty()) line += " --variant " + core::shell_word(choice.variant);
-    for (const std::string& set : choice.sets)
-        line += " --set " + core::shell_word(scenario::set_to_show(set));
-    return core::printable(line);
-}
-
 struct Finished {
     Report report;
     int exit = exit_ok;
     std::string kafka;  ///< the version that had the same outcome, or empty
 };
 
-void tell_run(const Common& common, const Finished& finished, std::string_view before) {
-    if (finished.kafka.empty() || common.json || common.quiet)
-        return tell(common, finished.report, before);
-    std::string text = to_text(finished.report, common.language, common.colour, common.verbose);
-    // The verdict stays the last line, where scripts look for it.
-    const std::size_t verdict = text.rfind('\n', text.size() - 2) + 1;
-    text.insert(verdict, confirmed_on(finished.kafka, common.language) + "\n");
-    print(std::string(before) + text);
+void tell_run(const Common& common, const ScenarioChoice& choice, const Finished& finished,
+              std::string_view before) {
+    ReportNotes notes{.explain_command = choice.command_line("explain")};
+    if (const Speech say(common.language); !finished.kafka.empty())
+        notes.confirmation = say(
+            "Confirmed on Apache Kafka {} (sent, stored and consumed records).", finished.kafka);
+    tell(common, finished.report, before, notes);
 }
 
 void show_progress(Progress& progress, const RunProgress& estimate, Run& run) {
@@ -87,7 +76,9 @@ void show_progress(Progress& progress, const RunProgress& estimate, Run& run) {
 std::optional<Finished> run_one(const Common& common, const RunFiles& files,
                                 const ScenarioChoice& choice, const LoadedScenario& loaded,
                                 core::Instant until) {
-    replay_line() = command_line(choice, loaded.scenario.seed);
+    ScenarioChoice seeded = choice;
+    seeded.seed = loaded.scenario.seed;
+    replay_line() = seeded.command_line("run");
     const bool lists_records = !files.account.path.empty();
     Run run(loaded.scenario, {.store_trace = !files.trace.empty() || lists_records});
     const RunProgress estimate(loaded.scenario, until);
@@ -101,9 +92,8 @@ std::optional<Finished> run_one(const Common& common, const RunFiles& files,
     else
         while (run.now() < until && go_on())
             if (!run.run_until(std::min(until, run.now() + core::milliseconds(100)))) break;
-    if (!run.boot_error().empty()) {
-        complain(fmt::format("{}: the cluster was not up by time 0: {}",
-                             core::printable(loaded.path), run.boot_error()));
+    if (!run.error().empty()) {
+        complain(fmt::format("{}: {}", core::printable(loaded.path), run.error()));
         return std::nullopt;
     }
     RecordList records;
@@ -229,7 +219,7 @@ int run(const Common& common, const RunFlags& options) {
     if (!story) return exit_bad_input;
     int exit = story->exit;
     std::vector<Report> variants;
-    tell_run(common, *story, "");
+    tell_run(common, options.choice, *story, "");
     if (options.all_variants) {
         const auto scenario = load(options.choice);
         if (!scenario) return exit_bad_input;
@@ -240,7 +230,7 @@ int run(const Common& common, const RunFlags& options) {
             const auto finished = load_and_run(common, {}, choice, until);
             if (!finished) return exit_bad_input;
             exit = std::max(exit, finished->exit);
-            tell_run(common, *finished, "\n");
+            tell_run(common, choice, *finished, "\n");
             variants.push_back(finished->report);
         }
     }

@@ -126,8 +126,8 @@ std::optional<TraceSource> TraceSource::open(const ScenarioChoice& choice) {
     source.run_ = std::make_unique<Run>(loaded->scenario);
     source.run_->finish([] { return !was_interrupted(); });
     if (was_interrupted()) return std::nullopt;
-    if (source.run_->boot_error().empty()) return source;
-    report_problem("the cluster was not up by time 0: " + source.run_->boot_error());
+    if (source.run_->error().empty()) return source;
+    report_problem(source.run_->error());
     return std::nullopt;
 }
 

@@ -10,5 +10,5 @@ brokerscope_library(sim/crash_test
             trial/trial_share_groups.cpp trial/trial_worker.cpp
     DEPENDS sim/serve sim/session/inspect sim/session sim/run sim/tell/report sim/judge/trace
             sim/scenario core/protocol core/base sim/scenario/input sim/serve/security sim/platform
-            core/metadata core/record core/trace sim/judge/view
+            core/metadata core/record core/trace sim/judge/view sim/scenario/config_files sim/explain
     LIBRARIES fmt::fmt)

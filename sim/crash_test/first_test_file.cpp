@@ -47,7 +47,7 @@ std::map<std::string, std::string> sources_in(const fs::path& folder) {
         if (is_source && !name.contains("compose") && !name.ends_with(".crash.yaml") &&
             fs::is_regular_file(entry->symlink_status(ignored)))
             sources[entry->path().lexically_relative(folder).generic_string()] =
-                read_input_file(entry->path().generic_string(), source_bytes_max).value_or("");
+                read_input_start(entry->path().generic_string(), source_bytes_max).value_or("");
     }
     return sources;
 }

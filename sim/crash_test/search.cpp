@@ -329,6 +329,10 @@ private:
 
     /// A trial that does not fit into `out` is not lost: it stays among the temporary files.
     std::string keep(const std::string& folder, const Storm& faults, bool has_passed = false) {
+        if (const auto hidden = hide_secrets_in_folder(folder, spec_.secrets); !hidden) {
+            result_.write_errors.push_back(hidden.error());
+            return {};
+        }
         const auto keep_in = [&](const std::string& out) {
             if (out.empty()) return std::string();
             const auto kept = keep_trial(folder, faults, out, has_passed);
@@ -427,7 +431,7 @@ SearchVerdict SearchResult::verdict() const {
     return has_doubt || loses_input_in_parts || !ignored_offsets.empty() ||
                    std::ranges::any_of(reference, &ReferenceResult::is_short) ||
                    lacking_sigterm > 0 || !untested_topics.empty() || !silent_groups.empty() ||
-                   count(TrialStatus::passed) == 0
+                   !shared_files.empty() || count(TrialStatus::passed) == 0
                ? SearchVerdict::inconclusive
                : SearchVerdict::passed;
 }

@@ -127,6 +127,8 @@ struct SearchResult {
     std::size_t lacking_sigterm = 0;                  ///< trials that this system cannot run
     bool mirrors_project = false;
     bool is_single_trial = false;
+    /// The user's files that the program has changed. State in them can hide a failure.
+    std::vector<std::string> shared_files = {};
     /// Why failed trials could not be kept where they belong.
     std::vector<std::string> write_errors = {};
 

@@ -4,6 +4,7 @@
 #include "sim/crash_test/results/result_check.h"
 #include "sim/judge/trace/files/trace_file.h"
 #include "sim/platform/processes.h"
+#include "sim/scenario/config_files/secret_values.h"
 #include "sim/scenario/scenario.h"
 #include "sim/serve/security/security.h"
 
@@ -51,6 +52,8 @@ struct Spec {
     Variables services;  ///< further programs, as shell commands by name
     security::Security security;
     std::vector<std::string> client_certificates;
+    std::vector<security::PortRules> port_rules;  ///< of each broker
+    config_files::Secrets secrets;                ///< what no report or kept file may show
     HookCommands hooks;
     Variables environment;
     Variables templates;                                      ///< their contents by file name

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include <fstream>
-#include <utility>
+#include <ranges>
 
 namespace brokerscope::sim::crash_test {
 
@@ -14,15 +14,16 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::uintmax_t copied_bytes_max = 16 << 20;
+constexpr std::uintmax_t copied_folder_bytes_max = 4 << 20;
 
-bool is_small_folder(const fs::path& folder) {
+bool is_small_folder(const fs::path& folder, std::uintmax_t bytes_max) {
     constexpr std::uintmax_t entry_bytes = 8 << 10;
     std::uintmax_t bytes = 0;
     std::error_code error;
     for (fs::recursive_directory_iterator entry(folder, error), end;
-         !error && entry != end && bytes <= copied_bytes_max; entry.increment(error))
+         !error && entry != end && bytes <= bytes_max; entry.increment(error))
         bytes += entry_bytes + (entry->is_regular_file(error) ? entry->file_size(error) : 0);
-    return !error && bytes <= copied_bytes_max;
+    return !error && bytes <= bytes_max;
 }
 
 /// Windows allows symbolic links only in Developer Mode.
@@ -33,7 +34,8 @@ void link_or_copy(const fs::directory_entry& entry, const fs::path& to, const st
     else
         fs::create_symlink(entry, to, ignored);
     if (fs::is_symlink(to, ignored)) return;
-    if (is_small_folder(entry)) return fs::copy(entry, to, fs::copy_options::recursive, ignored);
+    if (is_small_folder(entry, copied_bytes_max))
+        return fs::copy(entry, to, fs::copy_options::recursive, ignored);
     std::ofstream(output, std::ios::app) << fmt::format(
         "[brokerscope: cannot link {} into the trial's folder; allow symbolic links, or use "
         "--cwd]\n",
@@ -66,22 +68,43 @@ std::expected<void, std::string> Workspace::prepare(const Server& server) {
         values_["proxy:" + name] = fmt::format("127.0.0.1:{}", *port);
         values_["proxy-port:" + name] = std::to_string(*port);
     }
-    for (const auto& [name, contents] : spec_.templates)
-        if (auto written = write_whole_file(work_ + "/" + name, fill_text(contents, lookup_));
-            !written)
+    for (const auto& [name, contents] : spec_.templates) {
+        const std::string path = work_ + "/" + name;
+        if (auto written = write_whole_file(path, fill_text(contents, lookup_)); !written)
             return written;
+        mirrored_[path] = fs::last_write_time(path, ignored);
+    }
     return {};
 }
 
 void Workspace::mirror_project() {
+    // Hooks run in the project, and may prepare files there for the program.
+    const HookCommands& hooks = spec_.hooks;
+    const bool has_hooks =
+        !hooks.with.empty() || !(hooks.setup + hooks.ready + hooks.drive).empty();
+    mirror(spec_.project, work_, [&](const fs::path& folder) {
+        const bool has_trials = work_.starts_with(folder.generic_string() + "/");
+        return !has_hooks && !has_trials && !folder.filename().string().starts_with('.') &&
+               is_small_folder(folder, copied_folder_bytes_max);
+    });
+}
+
+void Workspace::mirror(const fs::path& from, const fs::path& to,
+                       const std::function<bool(const fs::path&)>& is_copied) {
     std::error_code error, ignored;
-    for (fs::directory_iterator entry(spec_.project, error), end; !error && entry != end;
+    for (fs::directory_iterator entry(from, error), end; !error && entry != end;
          entry.increment(error)) {
-        const fs::path copy = work_ / entry->path().filename();
+        const fs::path copy = to / entry->path().filename();
         if (fs::exists(fs::symlink_status(copy, ignored))) continue;
-        if (entry->is_regular_file(ignored) && entry->file_size(ignored) <= copied_bytes_max) {
+        // A program can depend on where a link leads, as Python does in a virtual environment.
+        const bool is_link = entry->is_symlink(ignored);
+        if (entry->is_regular_file(ignored) && entry->file_size(ignored) <= copied_bytes_max &&
+            (!is_link || to == work_)) {
             fs::copy_file(entry->path(), copy, ignored);
             fs::last_write_time(copy, entry->last_write_time(ignored), ignored);
+        } else if (entry->is_directory(ignored) && !is_link && is_copied(*entry)) {
+            fs::create_directory(copy, ignored);
+            mirror(*entry, copy, [](const fs::path&) { return true; });
         } else {
             link_or_copy(*entry, copy, folder_ + "/" + output_file);
         }
@@ -91,9 +114,12 @@ void Workspace::mirror_project() {
 
 void Workspace::remove_mirror() {
     std::error_code ignored;
-    for (const auto& [copy, modified] : std::exchange(mirrored_, {}))
-        if (fs::is_symlink(copy, ignored) || fs::last_write_time(copy, ignored) == modified)
+    // A folder comes after its files, and stays if one of them does.
+    for (const auto& [copy, modified] : mirrored_ | std::views::reverse)
+        if (!fs::is_regular_file(fs::symlink_status(copy, ignored)) ||
+            fs::last_write_time(copy, ignored) == modified)
             fs::remove(copy, ignored);
+    mirrored_.clear();
 }
 
 std::optional<std::string> Workspace::value_of(const std::string& name) {

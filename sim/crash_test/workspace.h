@@ -8,6 +8,7 @@
 #include "sim/serve/server.h"
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 
@@ -20,10 +21,11 @@ public:
 
     /// Creates the working folder, opens the proxies and writes the templates.
     std::expected<void, std::string> prepare(const Server& server);
-    /// Makes the project's files appear in the working folder: its files as copies, so that the
-    /// program cannot change them, and its folders as links.
+    /// Makes the project's files appear in the working folder: as copies, so that the program
+    /// cannot change them, and as links what is too large to copy for every trial.
     void mirror_project();
-    /// Leaves only what the program has changed. A kept trial must not carry a copy of `.env`.
+    /// Leaves only what the program has changed. A kept trial must not carry a copy of `.env`,
+    /// or of a template.
     void remove_mirror();
 
     const std::string& folder() const { return work_; }
@@ -34,6 +36,8 @@ public:
     Launch hook(const std::string& name, const std::string& script);
 
 private:
+    void mirror(const std::filesystem::path& from, const std::filesystem::path& to,
+                const std::function<bool(const std::filesystem::path&)>& is_copied);
     std::optional<std::string> value_of(const std::string& name);
     Launch launch_of(std::vector<std::string> command, const std::string& output);
 

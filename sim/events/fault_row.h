@@ -22,6 +22,7 @@ struct FaultRow {
     /// The first event that the fault caused, beyond fault.* and message.*: a change of state.
     std::optional<core::trace::EventId> first_effect;
     bool is_cut_short = false;  ///< the run settled before its `for` or `until` had ended it
+    bool is_endless = false;    ///< it fired again and again while no time passed
 
     bool vacuous() const { return fired == 0 || messages + bytes + processes + connections == 0; }
 };

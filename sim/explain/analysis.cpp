@@ -1,4 +1,7 @@
 #include "sim/explain/analysis.h"
+
+#include <algorithm>
+
 #include "sim/explain/rerun/settings_in_force.h"
 
 namespace brokerscope::sim::narrative {
@@ -22,7 +25,8 @@ cause::Leads leads_of(const Evidence& run, const cause::ScenarioSettings& settin
     }
     for (const Moment& one : run.changes)
         if (const auto* fired = one.as<trace::FaultFired>();
-            fired != nullptr && (!found.has_causes || contains(found.causes.faults, fired->fault)))
+            fired != nullptr &&
+            (!found.has_causes || std::ranges::contains(found.causes.faults, fired->fault)))
             leads.clues.insert(run.text(fired->action));
     for (const auto& [place, step] : history.steps)
         leads.topics.insert(run.text(step.moment.partition.topic));
@@ -34,6 +38,7 @@ cause::Leads leads_of(const Evidence& run, const cause::ScenarioSettings& settin
     std::erase_if(leads.topics, [&](const std::string& topic) {
         return settings.scenario().topic(topic) == nullptr;
     });
+    leads.faults = {found.causes.faults.begin(), found.causes.faults.end()};
     leads.clues.erase("");
     return leads;
 }
@@ -91,6 +96,24 @@ void add_removals(Analysis& found, const cause::Faults& faults,
     }
 }
 
+/// The faults that first fire after the last event in the history of the harm's first example.
+cause::Faults late_faults(const Evidence& run, const cause::ScenarioSettings& settings,
+                          const cause::Harm& harm, const cause::Outcome& original) {
+    if (original.report.faults.size() < 2) return {};
+    const cause::Faults none;
+    const History history =
+        history_of(run, settings, choose_example(run, harm, original, {}), &none);
+    if (history.steps.empty()) return {};
+    std::set<std::int32_t> seen;
+    cause::Faults late;
+    for (const Moment& one : run.changes)
+        if (const auto* fired = one.as<trace::FaultFired>();
+            fired != nullptr && seen.insert(fired->fault).second &&
+            one.place > history.steps.rbegin()->first)
+            late.push_back(fired->fault);
+    return late;
+}
+
 std::unique_ptr<cause::Lab> lab_for(const Explainable& what, const cause::Reruns& reruns,
                                     const cause::Rerun& original, const cause::Harm& harm) {
     // A report alone has no stalls, and a count that is only asked about cannot be improved.
@@ -111,14 +134,20 @@ Analysis analyze(const Explainable& what, const Evidence& run,
                  const cause::Rerun& original, const cause::Harm& harm, bool is_brief) {
     Analysis found{.harm = harm, .lab = lab_for(what, reruns, original, harm)};
     found.has_causes = found.lab && reruns.run;
-    if (found.has_causes) found.causes = find_causes(*found.lab, harm, settings);
+    if (found.has_causes)
+        found.causes = find_causes(*found.lab, harm, settings,
+                                   late_faults(run, settings, harm, original.outcome));
     const cause::Faults& needed = found.causes.faults;
 
     found.example = choose_example(run, harm, original.outcome, found.causes);
     found.history = history_of(run, settings, found.example, found.has_causes ? &needed : nullptr);
-    if (!found.lab) return found;
-
     const cause::Leads leads = leads_of(run, settings, found, original.outcome);
+    if (!found.lab) {
+        for (const cause::Changes& changes : changes_for(settings, leads))
+            std::ranges::copy(changes, std::back_inserter(found.untested));
+        return found;
+    }
+
     found.settings = pointed_to(found.causes, settings, leads);
     // With fewer faults, the same harm can have another cause than in the run that is explained.
     found.lab->renew_budget();
@@ -132,12 +161,12 @@ Analysis analyze(const Explainable& what, const Evidence& run,
     add_removals(found, needed, clients);
     // To cause a violation or an event that the scenario expects is no fix.
     if (harm.kind == cause::Harm::Kind::not_reached ||
-        (harm.kind == cause::Harm::Kind::figure && contains(check_names, harm.name)))
+        (harm.kind == cause::Harm::Kind::figure && std::ranges::contains(check_names, harm.name)))
         return found;
     found.fixes = find_fixes(*found.lab, harm, settings, needed, leads, resets);
     std::vector<cause::Attempt>& attempts = found.fixes.attempts;
-    if (!is_brief ||
-        !contains(attempts, cause::Attempt::Result::prevents, &cause::Attempt::result)) {
+    if (!is_brief || !std::ranges::contains(attempts, cause::Attempt::Result::prevents,
+                                            &cause::Attempt::result)) {
         std::ranges::move(try_variants(*found.lab, harm, needed, what.variants),
                           std::back_inserter(attempts));
         std::ranges::stable_sort(attempts, {}, &cause::Attempt::result);
@@ -145,7 +174,8 @@ Analysis analyze(const Explainable& what, const Evidence& run,
     if (is_brief || !found.has_causes) return found;
     cause::Faults others;
     for (const FaultRow& row : what.report.faults)
-        if (!row.vacuous() && !contains(needed, row.fault)) others.push_back(row.fault);
+        if (!row.vacuous() && !std::ranges::contains(needed, row.fault))
+            others.push_back(row.fault);
     add_removals(found, others, {});
     return found;
 }

@@ -31,6 +31,8 @@ struct Analysis {
     std::vector<cause::Setting> settings = {};
     std::vector<Removal> removals = {};
     cause::Fixes fixes = {};
+    /// Without reruns: the changes that they would have tried, in that order.
+    cause::Changes untested = {};
 };
 
 /// All arguments outlive the result. With `is_brief`, it skips the reruns that only the full

@@ -1,9 +1,11 @@
 #include "sim/explain/example.h"
 #include "sim/explain/rerun/settings_in_force.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/judge/trace/batch_identity.h"
 #include "sim/judge/view/nodes_named.h"
 #include "sim/scenario/check_table.h"
 
+#include <algorithm>
 #include <map>
 
 namespace brokerscope::sim::narrative {
@@ -148,7 +150,8 @@ void take_whole_run(const Evidence& run, const cause::Harm& harm, const Report& 
         if (row.name == harm.name && row.reason.subject.contains('/'))
             example.partition = run.partition(row.reason.subject);
     for (const scenario::Client& client : run.scenario.clients)
-        if (client.producer && contains(client.producer->send, harm.topic, &scenario::Send::topic))
+        if (client.producer &&
+            std::ranges::contains(client.producer->send, harm.topic, &scenario::Send::topic))
             example.client = run.name(client.id);
 }
 
@@ -171,14 +174,15 @@ bool Evidence::ends_process(const Moment& moment) const {
     return end != nullptr && end->time() == moment.time();
 }
 
-std::string Evidence::action_text(const Moment& firing, const Words& words) const {
-    return words.action(firing.get<trace::FaultFired>(), [&](const scenario::NodeRef& role) {
-        if (!views) views.emplace(reader);
-        std::vector<std::string> nodes;
-        for (const trace::Name holder : holders_of(role, views->seek_place(firing.place)))
-            nodes.push_back(text(holder));
-        return nodes;
-    });
+std::string Evidence::action_text(const Moment& firing, const Words& words,
+                                  Words::Form form) const {
+    return words.action(
+        firing.get<trace::FaultFired>(),
+        [&](const scenario::NodeRef& role) {
+            if (!views) views.emplace(reader);
+            return nodes_named(role, scenario, views->seek_place(firing.place));
+        },
+        form);
 }
 
 Place Evidence::end() const {
@@ -191,7 +195,10 @@ Place Evidence::end() const {
 Example choose_example(const Evidence& run, const cause::Harm& harm, const cause::Outcome& original,
                        const cause::Causes& causes) {
     using Kind = cause::Harm::Kind;
-    Example example{.symptoms = symptoms_of(harm), .spans_groups = !harm.effect.empty()};
+    Example example{
+        .symptoms = symptoms_of(harm),
+        .spans_groups = !harm.effect.empty() || harm.reason == because::effect_is_shared,
+        .is_write_cycle = harm.name == Check::write_cycle};
     if (const std::vector<CheckRow::Seen> cases = cases_of(harm, original); !cases.empty()) {
         const auto doubts = [&](const CheckRow::Seen& one) {
             const auto is_in = [&](const cause::Outcome* rerun) {
@@ -210,8 +217,9 @@ Example choose_example(const Evidence& run, const cause::Harm& harm, const cause
     } else if (harm.is_latency()) {
         take_slow_record(run, harm, example);
     } else if (harm.kind == Kind::figure && harm.fails_run &&
-               contains(std::array<std::string_view, 4>{"sent", "acked", "polled", "processed"},
-                        harm.name)) {
+               std::ranges::contains(
+                   std::array<std::string_view, 4>{"sent", "acked", "polled", "processed"},
+                   harm.name)) {
         take_missed_count(run, harm, example);
     } else if ((example.symptoms & cause::symptom::slow) != 0) {
         take_whole_run(run, harm, original.report, example);

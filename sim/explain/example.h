@@ -29,7 +29,8 @@ struct Evidence {
     /// Did the process at which this happened exit at the same instant?
     bool ends_process(const Moment& moment) const;
     /// What a fault did, with the nodes that had the roles that it names.
-    std::string action_text(const Moment& firing, const Words& words) const;
+    std::string action_text(const Moment& firing, const Words& words,
+                            Words::Form form = Words::Form::noun) const;
     /// The last event before the final read.
     Place end() const;
 };
@@ -44,6 +45,7 @@ struct Example {
     Place witness = no_place;     ///< the event that shows the harm
     Place waits_from = no_place;  ///< if it is a wait, which lasts until `witness`
     bool spans_groups = false;    ///< the harm is to an effect that several readers share
+    bool is_write_cycle = false;
 };
 
 /// Prefers a record that also has the harm with only the needed faults, and not without them.

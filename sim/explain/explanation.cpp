@@ -2,6 +2,8 @@
 
 #include "sim/explain/explanation.h"
 
+#include <algorithm>
+
 #include "core/base/printable.h"
 #include "sim/explain/kafka_logs/kafka_view.h"
 #include "sim/explain/program_explanation.h"
@@ -36,7 +38,8 @@ public:
     std::expected<Explanation, std::string> answer() && {
         if (auto told = question_.record.empty() ? tell_run() : tell_record(); !told)
             return std::unexpected(std::move(told.error()));
-        std::vector<std::string> parts{made_.headline};
+        made_.fix = words_.paragraph({made_.answer.advice, made_.answer.caveats});
+        std::vector<std::string> parts{made_.answer.headline};
         if (!made_.cause.empty())
             parts.insert(parts.end(), {words_.say(title::cause), made_.cause});
         if (!made_.fix.empty()) parts.insert(parts.end(), {words_.say(title::fix), made_.fix});
@@ -54,7 +57,7 @@ private:
         const Analysis found{.example = {.records = {record}},
                              .history = history_of(run_, settings_, record)};
         tell_history(found);
-        made_.headline = words_.sentence(life_text(life, made_.records.front(), words_));
+        made_.answer.headline = words_.sentence(life_text(life, made_.records.front(), words_));
         if (!found.history.findings.empty()) narrator_.tell_cause(found, what_.report, made_);
         return {};
     }
@@ -78,20 +81,22 @@ private:
             (question_.check == "vacuous" || (question_.check.empty() && is_minor))) {
             problem.reset();
             made_.check = "vacuous";
-            made_.headline = words_.sentence(
+            made_.answer.headline = words_.sentence(
                 words_.say("A fault had no effect, so the run did not test what it was meant to"));
             made_.why = idle;
-            made_.cause = idle.front().text;
+            made_.cause = made_.answer.cause = idle.front().text;
         } else if (problem) {
             tell_problem(*problem, original);
         } else {
-            made_.headline = words_.sentence(no_harm_text(what_.report, question_.check, words_));
+            made_.answer.headline =
+                words_.sentence(no_harm_text(what_.report, question_.check, words_));
         }
         list_harms(harms, problem ? &*problem : nullptr, original.outcome);
         if (!idle.empty() && made_.check != "vacuous")
             made_.groups.push_back({.check = "vacuous",
                                     .count = std::ssize(idle),
-                                    .text = "vacuous: " + idle.front().text});
+                                    .text = "vacuous: " + idle.front().text,
+                                    .sentence = idle.front().text});
         return {};
     }
 
@@ -103,14 +108,11 @@ private:
         made_.measure = harm.name;
         made_.topic = harm.topic;
         if (problem.asked.name != harm.name && (!harm.fails_run || !question_.check.empty()))
-            made_.headline =
+            made_.answer.headline =
                 words_.sentence(harm_text(problem.asked, original.outcome, {}, words_)) +
                 words_.say.space();
-        made_.headline += words_.sentence(
-            harm_text(harm, original.outcome, found.example.seen, words_) +
-            words_.aside(harm.kind == cause::Harm::Kind::check && harm.amount > 1
-                             ? words_.say("1 of {count} cases", {{"count", harm.amount}})
-                             : ""));
+        made_.answer.headline +=
+            words_.sentence(harm_text(harm, original.outcome, found.example.seen, words_));
         const std::string topic = run_.text(found.example.partition.topic);
         for (const AccountEntry& entry : what_.report.account)
             if (harm.kind == cause::Harm::Kind::check && made_.account.empty() &&
@@ -118,6 +120,9 @@ private:
                 (found.example.reader.empty() || entry.reader == found.example.reader))
                 made_.account = words_.sentence(account_line(
                     entry, what_.report.account, what_.report.effects, words_.language));
+        if (harm.kind == cause::Harm::Kind::check && harm.amount > 1)
+            made_.answer.impact = words_.sentence(
+                words_.say("In all: {harm}", {{"harm", counted_text(harm, harm.amount, words_)}}));
         tell_history(found);
         narrator_.tell_cause(found, what_.report, made_);
         if (const auto& attempts = found.fixes.attempts;
@@ -131,6 +136,7 @@ private:
         for (const RecordId& record : found.example.records)
             made_.records.push_back(to_string(record, words_.names));
         made_.story = narrator_.timeline(found.history);
+        made_.answer.steps = narrator_.plain_steps(found);
         if (!question_.is_brief && !made_.story.empty())
             add_kafka_view(what_, slice_of(run_, found.example.records, found.history),
                            found.history, words_, made_);
@@ -138,24 +144,27 @@ private:
 
     /// Real clients are told apart by their client.id alone.
     void tell_limits_of_a_recording(const Analysis& found) {
-        words_.append(made_.fix, msg("none was tested, because a recording cannot be rerun"));
+        words_.append(made_.answer.advice,
+                      msg("None was tested, because a recording cannot be rerun"));
         if (found.example.reader.empty()) {
             if (what_.scenario.came.producers_share_a_name)
-                words_.append(made_.cause,
-                              msg("One client.id had several producer IDs. If those were "
-                                  "different producers and not restarts, give each its "
-                                  "own client.id, because the checks treat them as one"));
+                for (std::string* cause : {&made_.cause, &made_.answer.cause})
+                    words_.append(*cause,
+                                  msg("One client.id had several producer IDs. If those were "
+                                      "different producers and not restarts, give each its "
+                                      "own client.id, because the checks treat them as one"));
             return;
         }
         std::map<trace::Name, std::vector<std::string>> groups;
         for (const Moment& one : run_.changes)
             if (one.is<trace::MemberJoined, trace::OffsetsCommitted>() &&
-                words_.is_real(one.client) && !contains(groups[one.client], run_.text(one.group)))
+                words_.is_real(one.client) &&
+                !std::ranges::contains(groups[one.client], run_.text(one.group)))
                 groups[one.client].push_back(run_.text(one.group));
         for (const auto& [client, names] : groups)
-            if (names.size() > 1 && (contains(names, found.example.reader) ||
+            if (names.size() > 1 && (std::ranges::contains(names, found.example.reader) ||
                                      run_.text(client) == found.example.reader))
-                made_.cause = words_.sentence(words_.say(
+                made_.cause = made_.answer.cause = words_.sentence(words_.say(
                     "The client.id {client} is used in the groups {groups}, and the checks treat "
                     "it as one consumer, so this may be a false alarm: give each consumer its own "
                     "client.id",
@@ -177,7 +186,7 @@ private:
                  .cause = harm.reason,
                  .count = harm.amount,
                  .explained = problem != nullptr && harm.name == made_.check &&
-                              !contains(made_.groups, true, &HarmGroup::explained),
+                              !std::ranges::contains(made_.groups, true, &HarmGroup::explained),
                  .text = text.starts_with(harm.name + ' ')
                              ? text
                              : harm.name +
@@ -186,9 +195,12 @@ private:
                                                     : "") +
                                    ": " + text,
                  .is_distinct = !(fixed_ && is_gone(harm, *fixed_)) &&
-                                std::ranges::none_of(told, [&](const cause::Harm& other) {
-                                    return is_same_problem(harm, other, outcome);
-                                })});
+                                std::ranges::none_of(told,
+                                                     [&](const cause::Harm& other) {
+                                                         return is_same_problem(harm, other,
+                                                                                outcome);
+                                                     }),
+                 .sentence = text});
             told.push_back(harm);
         }
     }

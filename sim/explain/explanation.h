@@ -5,6 +5,7 @@
 // The result is plain values, so that the GUI can lay it out itself; `to_text` and `to_json` print
 // it.
 
+#include "sim/explain/plain_answer.h"
 #include "sim/explain/rerun/reruns.h"
 #include "sim/judge/trace/causes/causal_graph.h"
 #include "sim/judge/trace/causes/trace_index.h"
@@ -92,6 +93,7 @@ struct HarmGroup {
     bool explained = false;  ///< the explanation is about this group
     std::string text;
     bool is_distinct = true;  ///< false: it follows from the explained one, or from an earlier one
+    std::string sentence = {};  ///< `text` without the name of the check
 };
 
 /// What a decisive event did (mechanisms.h).
@@ -118,7 +120,6 @@ struct RerunRow {
     std::string harm_text = {};
     std::int64_t delivered = 0, total = 0;  ///< in the account of `Explanation::topic`
     std::string note = {};
-    bool is_brief = true;  ///< the short text shows it, if there is room
 };
 
 struct Explanation {
@@ -128,7 +129,7 @@ struct Explanation {
     /// As for `Question::check`. Empty: a record's life, or a run without harm.
     std::string check;
     std::vector<std::string> records;  ///< `shop/3`
-    std::string headline;              ///< what went wrong: the first sentence of `summary`
+    PlainAnswer answer;
     std::vector<Sentence> story;
     std::vector<Sentence> why;
     std::vector<Sentence> prevention;
@@ -142,7 +143,7 @@ struct Explanation {
     std::vector<HarmGroup> groups = {};   ///< everything that went wrong, most important first
 
     std::string account = {};          ///< what became of the records of the topic; may be empty
-    std::string cause = {}, fix = {};  ///< the other parts of `summary`; may be empty
+    std::string cause = {}, fix = {};  ///< in full, as in `summary`; may be empty
     std::vector<MechanismSeen> mechanisms = {};
     std::vector<NeededSetting> needed_settings = {};
     /// Arguments of `--set` that remove every fault, client and setting that makes no difference.
@@ -184,8 +185,10 @@ struct Question {
 /// Error: a sentence about a check or record that does not exist.
 std::expected<Explanation, std::string> explain(const Explainable& what, const Question& question);
 
-/// At most 20 lines, and one more for each further problem.
-std::string to_brief_text(const Explanation& explanation, std::string_view language, bool color);
+/// The plain answer, and a line for each further problem. `rerun` is the command that runs the
+/// scenario with the fix; it may be empty.
+std::string to_brief_text(const Explanation& explanation, std::string_view language, bool color,
+                          std::string_view rerun = {});
 /// Everything, with Kafka's log lines and metrics.
 std::string to_text(const Explanation& explanation, std::string_view language, bool colour);
 /// One JSON document; keys in a fixed order.

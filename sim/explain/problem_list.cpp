@@ -2,11 +2,11 @@
 
 #include "sim/explain/program_explanation.h"
 #include "sim/explain/question.h"
-#include "sim/explain/rerun/contains.h"
 #include "sim/explain/rerun/outcome_listener.h"
 #include "sim/explain/text/harm_text.h"
 #include "sim/explain/vacuous_faults.h"
 
+#include <algorithm>
 #include <numeric>
 
 namespace brokerscope::sim {
@@ -59,7 +59,7 @@ std::vector<ListedProblem> list_problems(const Explainable& what, const std::str
         if (problem == problems.size())
             problems.emplace_back(listed_problem(harm, outcome, words)).question.position =
                 position;
-        else if (!cause::contains(problems[problem].checks, harm.name))
+        else if (!std::ranges::contains(problems[problem].checks, harm.name))
             problems[problem].checks.push_back(harm.name);
     }
     if (const std::vector<Sentence> idle = explain_vacuous_faults(what, words); !idle.empty())

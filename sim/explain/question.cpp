@@ -1,7 +1,9 @@
 #include "sim/explain/question.h"
+
+#include <algorithm>
+
 #include "core/base/printable.h"
 #include "sim/explain/remedy/remedies.h"
-#include "sim/explain/rerun/contains.h"
 #include "sim/scenario/metric_names.h"
 
 namespace brokerscope::sim::narrative {
@@ -22,7 +24,9 @@ std::optional<cause::Harm> harm_on_request(const cause::Outcome& outcome, std::s
                                .name = row.name,
                                .scope = row.scope.value_or(""),
                                .reason = row.reason.because,
-                               .amount = std::max<std::int64_t>(row.found, 1)};
+                               .amount = std::max<std::int64_t>(row.found, 1),
+                               .follows = row.found > 0 &&
+                                          std::ranges::all_of(row.kinds, &CheckRow::Kind::follows)};
     for (const InvariantRow& row : outcome.report.invariants)
         if (row.name == name && row.status == Status::not_judged)
             return cause::Harm{.kind = Kind::not_judged,
@@ -58,6 +62,9 @@ std::string_view names_behind(const cause::Harm& asked) {
         return asked.name.starts_with("Q-") ? "" : "stopped|waiting|unread|errors";
     if (asked.kind == cause::Harm::Kind::records && asked.end == RecordEnd::unsent)
         return "stopped";
+    if (asked.follows && asked.name != Check::order_key && asked.name != Check::order_global)
+        return "lost-acked|lost-unheard|ghost-effect|unread|dropped";
+    if (asked.follows) return "dup-effect";
     if (asked.kind != cause::Harm::Kind::figure) return "";
     if (cause::is_one_of(asked.name, producer_counts)) return "lost-unheard|stopped|failed|waiting";
     if (!cause::is_one_of(asked.name, "polled|processed")) return "";
@@ -89,7 +96,8 @@ std::expected<std::optional<Problem>, std::string> choose_problem(
         });
         return Problem{*asked, behind == harms.end() ? *asked : *behind};
     }
-    if (cause::contains(check_names, check) || cause::contains(invariant_names, check) ||
+    if (std::ranges::contains(check_names, check) ||
+        std::ranges::contains(invariant_names, check) ||
         cause::is_one_of(check, "|failed|stopped|unread|waiting|errors|stall|vacuous"))
         return std::nullopt;
     return std::unexpected("there is no check \"" + core::printable(check) +

@@ -4,6 +4,7 @@ file(GLOB catalogs CONFIGURE_DEPENDS *.po)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${catalogs})
 set(ENTRIES "")
 set(CATALOGS "")
+set(PLURAL_RULES "")
 foreach(catalog IN LISTS catalogs)
     cmake_path(GET catalog STEM language)
     if(NOT language MATCHES "^[a-z][a-z]$" OR language STREQUAL en)
@@ -12,9 +13,12 @@ foreach(catalog IN LISTS catalogs)
     read_catalog(text ${catalog})
     string(APPEND ENTRIES "    static const std::initializer_list<CatalogEntry> of_${language} = {${text}};\n")
     string(APPEND CATALOGS "{\"${language}\", of_${language}}, ")
+    if(NOT text_plural STREQUAL "")
+        string(APPEND PLURAL_RULES "    if (language == \"${language}\") return static_cast<std::size_t>(${text_plural});\n")
+    endif()
 endforeach()
 configure_file(compiled_catalogs.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp @ONLY)
 
 brokerscope_library(sim/language
-    SOURCES catalog.cpp speech.cpp text.cpp ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp
+    SOURCES catalog.cpp plural.cpp speech.cpp text.cpp ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp
     LIBRARIES fmt::fmt)

@@ -21,8 +21,8 @@ extract() {
     sort | xgettext --files-from=- --from-code=UTF-8 --language="$1" --keyword= \
         "${keywords[@]/#/--keyword=}" --add-comments=TRANSLATORS: "${layout[@]}" --output=-
 }
-grep -rlE --include='*.cpp' --include='*.h' '\<(say_?|translations|msg)\(' sim gui |
-    extract C++ say say_ translations msg:1,1t msg:1c,2,2t >"$work/code.pot"
+grep -rlE --include='*.cpp' --include='*.h' '\<(say_?|translations|msgs?)\(' sim gui |
+    extract C++ say say_ translations msg:1,1t msg:1c,2,2t msgs:1,2 >"$work/code.pot"
 find gui/web -maxdepth 1 -name '*.ts' | extract JavaScript say >"$work/web.pot"
 # xgettext takes a percent sign for printf's, and its date would change the catalogs on every run.
 msgcat "${layout[@]}" "$work/code.pot" "$work/web.pot" |

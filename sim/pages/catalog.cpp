@@ -32,6 +32,8 @@ Json Catalog::cards(const std::vector<std::string>& ids) {
                            {"question", one->question.in(context_.say.language())},
                            {"minutes", one->minutes},
                            {"isLab", one->lab.has_value()},
+                           {"step", progress_.step_reached(id)},
+                           {"hasFailed", progress_.has_failed(id)},
                            {"isFinished", progress_.finished(id)}});
     return all;
 }
@@ -59,6 +61,7 @@ Json Catalog::course() {
     return {{"tracks", tracks},
             {"modules", modules},
             {"all", cards(lesson::ids_in(whole.modules))},
+            {"marks", progress_.summary(language)},
             {"name", progress_.name},
             {"student", progress_.student}};
 }
@@ -111,6 +114,7 @@ Reply Catalog::answers(const Json& request) {
         if (!merged) return std::unexpected(merged.error());
         progress_ = std::move(*merged);
     }
+    if (request.value("startsAfresh", false)) progress_ = {.track = progress_.track};
     progress_.name = request.value("name", progress_.name);
     progress_.student = request.value("student", progress_.student);
     progress_.track = request.value("track", progress_.track);

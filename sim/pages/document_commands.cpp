@@ -100,9 +100,14 @@ std::optional<Reply> DocumentCommands::on_text(std::string_view name, const Json
             with_new_part(document, part, request.value("name", ""), context_.say.language()),
             fmt::to_string(screen_.branches().all().size()));
     }
+    if (name == "leave-view")
+        return rerun_or_refuse(document.subject != nullptr ? *document.subject : document, "yours");
     document.text = request.at("text");
+    const auto mistakes = [&] {
+        return load(document, context_.say.language()).error_or(std::vector<DocumentError>{});
+    };
     Json errors = Json::array();
-    for (const DocumentError& error : rerun(document, "edited"))
+    for (const DocumentError& error : name == "check" ? mistakes() : rerun(document, "edited"))
         errors.push_back({{"line", error.line},
                           {"column", error.column},
                           {"message", without_scratch(error.message, context_)}});
@@ -113,7 +118,8 @@ std::optional<Reply> DocumentCommands::on_search(std::string_view name, const Js
     if (name == "search-faults") {
         search_.reset();
         auto started = RunSearch::start(
-            *screen_.recording(), {request.at("guarantee"), request.value("hasAllModels", false)},
+            *screen_.recording(), screen_.branches().current().document.get(),
+            {request.at("guarantee"), request.value("hasAllModels", false)},
             context_.say.language(), context_.working(msg("Listing the protocol steps…")));
         if (!started) return std::unexpected(started.error());
         return search_json(search_.emplace(*std::move(started)).report(context_.say.language()));
@@ -129,7 +135,8 @@ std::optional<Reply> DocumentCommands::on_search(std::string_view name, const Js
         return true;
     });
     if (!text) return std::unexpected(text.error());
-    return rerun_or_refuse(RunDocument{.text = *text}, "minimized");
+    const RunDocument own = whole().value_or(RunDocument{.text = screen_.recording()->save()});
+    return rerun_or_refuse(as_view_of(own, *text), "minimized");
 }
 
 std::optional<Reply> DocumentCommands::command(std::string_view name, const Json& request) {
@@ -146,7 +153,8 @@ std::optional<Reply> DocumentCommands::command(std::string_view name, const Json
         const Continuation longer = continuation_of(*screen_.recording(), at.time, at.event);
         return rerun_or_refuse(RunDocument{.text = longer.text}, "longer");
     }
-    if (name != "settings" && name != "set" && name != "add" && name != "edit")
+    if (name != "settings" && name != "set" && name != "add" && name != "edit" && name != "check" &&
+        name != "leave-view")
         return on_search(name, request);
     auto document = whole();
     if (!document) return std::unexpected(context_.say("A trace cannot be edited."));

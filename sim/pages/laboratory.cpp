@@ -111,8 +111,9 @@ private:
             return open_run(*source, place, context);
         if (auto saved = open_saved_sandbox(source->text, context)) return saved;
         auto lessons = lesson::load_lessons(source->text, source->path);
-        if (!lessons) return std::unexpected(message_of(lessons.error(), context));
-        if (lessons->empty()) return open_run(*source, place, context);
+        const bool is_lesson = place.contains("lesson") || source->text.contains("\nlesson:");
+        if (!lessons && is_lesson) return std::unexpected(message_of(lessons.error(), context));
+        if (!lessons || lessons->empty()) return open_run(*source, place, context);
         const auto named =
             std::ranges::find(*lessons, place.value("lesson", ""), &lesson::Lesson::id);
         return open_lesson(named != lessons->end() ? *named : lessons->front(), place, context,

@@ -1,11 +1,11 @@
 #include "sim/pages/lesson_json.h"
 
-#include "sim/lessons/model/contains.h"
 #include "sim/lessons/play/outcome.h"
 #include "sim/lessons/play/setting_names.h"
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -46,7 +46,8 @@ Json settings_json(const lesson::Screen& screen) {
     for (const lesson::SettingChoice& setting : screen.choices) {
         std::size_t chosen = 0;
         for (std::size_t i = 0; i < setting.values.size(); ++i)
-            if (lesson::contains(screen.chosen, setting.path + "=" + setting.values[i])) chosen = i;
+            if (std::ranges::contains(screen.chosen, setting.path + "=" + setting.values[i]))
+                chosen = i;
         json.push_back({{"name", lesson::setting_name(setting.path)},
                         {"values", setting.values},
                         {"chosen", chosen},

@@ -55,6 +55,9 @@ public:
 
     Reply command(std::string_view name, const Json& request) override {
         if (name == "save" && request.at("kind") == "lesson") return download();
+        const bool leaves = name == "moment" || name == "document" || name == "save";
+        if (leaves && round_ == 0 && player().has_open_question() && !request.contains("isSure"))
+            return confirmation_of(request);
         const std::string entity = name == "press" ? request.at("entity") : "";
         if (entity == "button:play" && context_.is_slide) {
             play_slide();
@@ -67,7 +70,7 @@ public:
             return Json::object();
         } else if (auto reply = screen_.command(name, request)) {
             if (name == "look") on_lesson_changed();
-            if (name == "moment" || (*reply && (*reply)->contains("download"))) note_revealed();
+            if (leaves && *reply) (**reply)["answers"] = note_revealed();
             // From the takeaway on, the lesson does not follow the student's runs.
             if (!player().finished()) controller_->on_run_changed();
             controller_->on_moved();
@@ -82,7 +85,7 @@ public:
     Json slide_place() override {
         if (player().target().recording != player().own_target().recording)
             return place_of(*screen_.recording(), {});
-        note_revealed();  // the slide plays to the result
+        news_["answers"] = note_revealed();  // the slide plays to the result
         Json own = place();
         own["step"] = player().pictured_step() + 1;
         return own;
@@ -97,12 +100,23 @@ public:
     }
 
 private:
-    /// The run leaves the lesson, so the student can watch the answer to an open question.
-    void note_revealed() {
-        if (lesson::LessonPlayer peeking = player(); round_ == 0 && !peeking.lesson().lab &&
-                                                     peeking.phase() == Phase::asking &&
-                                                     peeking.pass())
-            news_["answers"] = catalog_.note(peeking);
+    Json confirmation_of(Json request) const {
+        request["isSure"] = true;
+        const Json entry{{"text", context_.say("Continue anyway")}, {"request", request}};
+        return {{"choose",
+                 {{"title", context_.say(lesson::reveals_the_answer)}, {"entries", {entry}}}}};
+    }
+
+    /// The run leaves the lesson, so the student can watch the answer to an open question. Returns
+    /// the answer file.
+    std::string note_revealed() {
+        if (round_ > 0 || !player().has_open_question()) return catalog_.progress().to_json();
+        lesson::LessonPlayer peeking = player();
+        peeking.pass();
+        std::string answers = catalog_.note(peeking);
+        player().recall(catalog_.progress().records_of(player().lesson()));
+        on_lesson_changed();
+        return answers;
     }
 
     /// Goes to the step's result, and rewinds to where its motion starts.
@@ -167,6 +181,8 @@ private:
     void start(const Prepared& prepared, std::size_t step) {
         LessonHost& host = *this;
         controller_ = std::make_unique<lesson::LessonController>(prepared, step, host);
+        if (round_ == 0 && !context_.is_slide)
+            player().recall(catalog_.progress().records_of(prepared->lesson));
         views_.reset();
         controller_->update();
     }

@@ -8,21 +8,24 @@ namespace brokerscope::sim::web {
 namespace {
 
 Json details_json(const Problems& problems, const ListedProblem& problem) {
+    Json records = Json::array();
+    for (const std::string& record : problems.harmed_records())
+        records.push_back({{"record", record}, {"label", problems.label_of(record)}});
     Json details{{"headline", problems.headline()},
                  {"check", problem.question.check},
-                 {"names", names_in_report(problem)},
-                 {"records", problems.harmed_records()}};
+                 {"records", std::move(records)}};
     const Diagnosis* diagnosis = problems.diagnosis();
     if (diagnosis == nullptr) return details;
     Json steps = Json::array();
-    for (const Diagnosis::Step& step : diagnosis->steps)
+    for (const PlainAnswer::Step& step : diagnosis->steps)
         steps.push_back({{"event", step.event.value},
                          {"time", scene::clock_text(step.time)},
                          {"text", step.text}});
     details["diagnosis"] = {{"cause", diagnosis->cause},
                             {"steps", std::move(steps)},
                             {"advice", diagnosis->advice},
-                            {"tested", diagnosis->fix ? diagnosis->fix->result : ""}};
+                            {"tested", diagnosis->result},
+                            {"caveats", diagnosis->caveats}};
     return details;
 }
 

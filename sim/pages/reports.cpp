@@ -1,11 +1,10 @@
 #include "sim/pages/reports.h"
 
 #include "sim/audit/on_screen.h"
-#include "sim/explain/explanation.h"
+#include "sim/explain/recorded.h"
 #include "sim/explain/rerun/trial.h"
 #include "sim/explain/text/titles.h"
 #include "sim/picture/scene/timeline/timeline.h"
-#include "sim/run/guests/acts_from_outside.h"
 #include "sim/scenario/config_files/config_file.h"
 
 namespace brokerscope::sim::web {
@@ -29,24 +28,17 @@ Json section(Translatable title, const std::vector<Sentence>& sentences,
 Reply explain_run(const Recording& recording, const std::vector<scenario::Scenario>& variants,
                   const Json& request, const Context& context) {
     const std::string& language = context.say.language();
-    TraceReader reader(recording.store());
-    const scenario::Scenario whole = with_acts(recording.scenario());
     const auto reruns = reruns_of(recording, context.working(msg("Rerunning to find the cause…")));
-    const auto found = explain({.reader = reader,
-                                .graph = recording.graph(),
-                                .report = recording.report(),
-                                .scenario = whole,
-                                .variants = variants,
-                                .reruns = reruns ? &*reruns : nullptr,
-                                .program = recording.program()},
+    const auto found = explain(recording,
                                {.check = request.value("check", ""),
                                 .record = request.value("record", ""),
-                                .language = language});
+                                .language = language},
+                               reruns, variants);
     if (!found) return std::unexpected(found.error());
     Json others = Json::array();
     for (const HarmGroup& group : found->groups)
         if (group.is_distinct) others.push_back({{"check", group.check}, {"text", group.text}});
-    return Json{{"summary", found->summary.empty() ? found->headline : found->summary},
+    return Json{{"summary", found->summary},
                 {"sections",
                  {section(narrative::title::story, found->story, language),
                   section(narrative::title::why, found->why, language),

@@ -1,9 +1,12 @@
 #include "sim/pages/run_page.h"
 
+#include "core/base/hash.h"
 #include "sim/pages/document_commands.h"
 #include "sim/pages/problems_json.h"
 #include "sim/pages/reports.h"
+#include "sim/scenario/format/forms.h"
 #include "sim/scenario/load.h"
+#include "sim/screen/document/text_edits.h"
 #include "sim/screen/playback/tracks_view.h"
 #include "sim/session/stored_run.h"
 #include "sim/tell/report/report_text.h"
@@ -79,7 +82,8 @@ public:
         const RecordingPtr before = screen_.recording();
         std::optional<Reply> reply = document_.command(name, request);
         if (!reply) reply = screen_.command(name, request);
-        if (name == "search-open" && screen_.recording() != before) open_first_problem();
+        if ((name == "search-open" || name == "leave-view") && screen_.recording() != before)
+            open_first_problem();
         if (screen_.recording() != before) screen_.compare_with(nullptr, {}, {});
         has_changed_ |= name == "look" || screen_.recording() != before;
         return reply.value_or(unknown_command(name));
@@ -90,20 +94,56 @@ public:
         const core::Instant time = screen_.playhead().time();
         // What real clients did is in the trace alone.
         if (run.was_served()) return {{"file", source_.path}};
-        if (source_.text.empty() || screen_.branches().can_undo())
-            return {{"text", document_.portable_text()},
-                    {"at", time.ns},
-                    {"isChanged", screen_.branches().can_undo()}};
-        Json place{{"at", time.ns}};
-        if (source_.id.empty())
-            place["text"] = source_.text;
-        else
-            place["scenario"] = source_.id;
-        if (!run.scenario().variant.empty()) place["variant"] = run.scenario().variant;
+        Json place{{"at", time.ns}, {"shows", shown()}};
+        const RunDocument* document = screen_.branches().current().document.get();
+        std::string variant = run.scenario().variant;
+        if (source_.text.empty() || screen_.branches().can_undo()) {
+            place["text"] = document_.portable_text();
+            place["isChanged"] = screen_.branches().can_undo();
+            variant = portable_variant(document, run);
+        } else {
+            place[source_.id.empty() ? "text" : "scenario"] =
+                source_.id.empty() ? source_.text : source_.id;
+        }
+        if (!variant.empty()) place["variant"] = variant;
+        if (document == nullptr || document->subject == nullptr) return place;
+        const RunDocument& own = *document->subject;
+        place["subject"] = portable_text(own);
+        if (place["subject"] == own.text) place["subjectVariant"] = own.variant;
         return place;
     }
 
+    /// The problem, the comparison and the picture that `shown` has listed.
+    void show_again(const std::string& words) {
+        const auto value_of = [&](const std::string& key) {
+            const std::size_t at = words.find(" " + key + "=");
+            const std::size_t from = at + key.size() + 2;
+            return at == std::string::npos ? "" : words.substr(from, words.find(' ', from) - from);
+        };
+        const std::int64_t problem = scenario::parse_integer(value_of("problem")).value_or(-1);
+        if (problem >= 0 && problem < std::ssize(problems().list()) && !context_.is_slide) {
+            choose(static_cast<std::size_t>(problem), value_of("about"));
+            if (value_of("compares") == "fix") {
+                diagnose_chosen();
+                run_fix(true);
+                screen_.playhead().pause();
+            }
+        }
+        screen_.viewer().show_again(words);
+    }
+
+    /// The editor opens with this text, which has a mistake.
+    void set_draft(std::string text) { draft_ = std::move(text); }
+
 private:
+    std::string shown() {
+        std::string words = screen_.viewer().shown();
+        if (const std::optional<std::size_t> chosen = problems().chosen())
+            words += fmt::format(" problem={} about={}{}", *chosen, problems().record(),
+                                 screen_.beside() != nullptr ? " compares=fix" : "");
+        return words;
+    }
+
     const RunTracks& tracks() {
         if (const std::pair wanted(screen_.recording(), screen_.viewer().staging().zoom);
             tracked_ != wanted) {
@@ -189,7 +229,7 @@ private:
         stage_problem();
         screen_.compare_with(compares ? fixed : nullptr, context_.say("As it is"), fix.name);
         if (!compares) {
-            fixed_ = {fixed, fix.result};
+            fixed_ = {fixed, diagnosis->result};
             const std::optional<RunDocument> whole = document_.whole();
             screen_.rewrite(
                 fixed,
@@ -212,29 +252,39 @@ private:
         const scenario::Scenario& story = run.scenario();
         const std::string& language = context_.say.language();
         Json variants = Json::array();
-        if (!source_.text.empty() && !screen_.branches().can_undo())
+        if (!source_.text.empty() &&
+            (!screen_.branches().can_undo() || has_key(document_.portable_text(), "variants")))
             for (const scenario::VariantInfo& one : story.variants)
-                variants.push_back({{"id", one.name}, {"title", one.title.in(language)}});
+                variants.push_back({{"id", one.name},
+                                    {"title", one.title.by_language.empty()
+                                                  ? one.name
+                                                  : std::string(one.title.in(language))}});
         Json listed = problems_json(problems(), language);
         if (fixed_.first == screen_.recording()) listed["applied"] = fixed_.second;
         const auto& document = screen_.branches().current().document;
-        return {{"problems", std::move(listed)},
-                {"text", document != nullptr ? Json(document->text) : Json()},
-                {"isChanged", screen_.branches().can_undo()},
-                {"isSandbox", story.id == "sandbox"},
-                {"canRerun", !run.was_served()},
-                {"guarantee", usual_guarantee(story)},
-                {"guarantees", searched_guarantees},
-                {"isComparing", screen_.beside() != nullptr},
-                {"title", story.title.by_language.empty() ? story.id : story.title.in(language)},
-                {"summary", story.summary.in(language)},
-                {"variant", story.variant},
-                {"variants", std::move(variants)},
-                {"notice", run.notice()},
-                {"hash", fmt::format("{:016x}", run.hash())},
-                // The cluster's own checks cannot see what a crash test has found.
-                {"verdict", run.program() != nullptr ? "failed" : to_string(run.report().verdict)},
-                {"report", to_text(run.report(), language, false, false)}};
+        return {
+            {"problems", std::move(listed)},
+            {"text", document != nullptr ? Json(document->text) : Json()},
+            {"draft", std::exchange(draft_, {})},
+            {"isView", document != nullptr && document->subject != nullptr},
+            {"searched",
+             fmt::format("{:x}",
+                         core::hash64(run.was_served() ? "" : searched_text(document.get(), run)))},
+            {"isChanged", screen_.branches().can_undo()},
+            {"isSandbox", story.id == "sandbox"},
+            {"canRerun", !run.was_served()},
+            {"guarantee", usual_guarantee(story)},
+            {"guarantees", searched_guarantees},
+            {"isComparing", screen_.beside() != nullptr},
+            {"title", story.title.by_language.empty() ? story.id : story.title.in(language)},
+            {"summary", story.summary.in(language)},
+            {"variant", story.variant},
+            {"variants", std::move(variants)},
+            {"notice", run.notice()},
+            {"hash", fmt::format("{:016x}", run.hash())},
+            // The cluster's own checks cannot see what a crash test has found.
+            {"verdict", run.program() != nullptr ? "failed" : to_string(run.report().verdict)},
+            {"report", to_text(run.report(), language, false, true)}};
     }
 
     const Context& context_;
@@ -246,6 +296,7 @@ private:
     RunTracks tracks_;
     TracksView tracks_view_;
     std::pair<RecordingPtr, std::string> fixed_;  // the latest run with a fix, and its result
+    std::string draft_;
     bool has_changed_ = true;
 };
 
@@ -257,15 +308,26 @@ Result<std::unique_ptr<Page>> open_run(const Source& source, const Json& place,
     Source own = source;
     if (from) own.text = from->text;
     auto story = scenario::load(own.text, own.path, {.variant = place.value("variant", "")});
+    std::string draft;
+    if (const auto empty =
+            story ? std::nullopt : stand_in_for(own.path, own.text, context.say.language());
+        empty && place.contains("file")) {
+        draft = std::exchange(own.text, *empty);
+        story = scenario::load(own.text, own.path);
+    }
     if (!story) return std::unexpected(message_of(story.error(), context));
     RecordingPtr made = Recording::make(std::move(*story), {}, context.working(msg("Simulating…")));
     if (!made->complaint().empty()) return std::unexpected(made->complaint());
     auto page = std::make_unique<RunPage>(std::move(made), own, context);
+    page->set_draft(std::move(draft));
+    if (place.contains("subject"))
+        page->screen().branches().set_document(as_view_of(
+            {.text = place.at("subject"), .variant = place.value("subjectVariant", "")}, own.text));
+    if (place.contains("shows")) page->show_again(place.at("shows"));
     if (from)
         page->screen().viewer().resume(page->screen().playhead(), *from);
-    else if (const core::Instant at{place.value("at", std::int64_t{0})};
-             at.ns > 0 || context.is_slide)
-        page->screen().playhead().seek(at);
+    else if (place.contains("at") || context.is_slide)
+        page->screen().playhead().seek(core::Instant{place.value("at", std::int64_t{0})});
     else
         page->open_first_problem();
     if (place.contains("check")) page->open_problem(place.at("check"));

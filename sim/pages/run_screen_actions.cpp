@@ -59,7 +59,7 @@ std::optional<Reply> RunScreen::command(std::string_view name, const Json& reque
     if (name == "enter") return enter(request.at("text"));
     if (name == "save") return download_of(*recording(), request.at("kind"), context_);
     if (name == "moment" && !recording()->was_served())
-        return place_of(*recording(), reel_->time());
+        return Json{{"share", place_of(*recording(), reel_->time())}};
     if (name == "document")
         return Json{{"go", place_of(*recording(), reel_->time())}, {"opens", "edit"}};
     if (name == "look") {

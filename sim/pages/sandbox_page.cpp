@@ -46,6 +46,7 @@ public:
         return {{"sandbox", sandbox::script_text(model.script())},
                 {"at", model.now().ns},
                 {"live", model.live().ns},
+                {"shows", built_.shown()},
                 {"isUntouched", sandbox::is_untouched(model.script())}};
     }
 
@@ -146,6 +147,7 @@ Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& con
         return std::unexpected(
             context.say("This sandbox link is damaged, or exceeds the sandbox's limits."));
     page->built().open(std::move(*script), now, live);
+    page->built().show_again(place.value("shows", ""));
     return page;
 }
 

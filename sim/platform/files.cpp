@@ -15,8 +15,9 @@ File& File::operator=(File&& other) noexcept {
 
 File::~File() {
     const int error = errno;  // of the call that the caller is about to report
+    drop_name();              // while it still has its lock
     if (descriptor_ >= 0) ::close(descriptor_);
-    drop_name();
+    drop_name();  // Windows may not remove an open file
     errno = error;
 }
 

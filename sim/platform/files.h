@@ -38,6 +38,8 @@ public:
     static File preserve(const std::string& path);
     /// Holds the folder's lock until it closes. EWOULDBLOCK: another process has the lock.
     static File lock_folder(const std::string& path, bool waits);
+    /// Creates a lock file, which is removed when it closes. EWOULDBLOCK: another process has it.
+    static File claim(const std::string& path);
 
     explicit operator bool() const { return descriptor_ >= 0; }
     const std::string& temporary_name() const { return temporary_name_; }

@@ -33,6 +33,20 @@ File File::lock_folder(const std::string& path, bool waits) {
     return folder;
 }
 
+File File::claim(const std::string& path) {
+    for (;;) {
+        File lock = open(path, Mode::create);
+        struct stat status{};
+        if (!lock || ::flock(lock.descriptor_, LOCK_EX | LOCK_NB) != 0 ||
+            ::fstat(lock.descriptor_, &status) != 0)
+            return File();
+        // Its last owner may have removed it since it was opened.
+        if (status.st_nlink == 0) continue;
+        lock.temporary_name_ = path;
+        return lock;
+    }
+}
+
 bool File::write(std::int64_t position, core::BytesView bytes, core::BytesView rest) const {
     // The kernel only reads them.
     const auto piece = [](core::BytesView view) {

@@ -104,6 +104,13 @@ File File::lock_folder(const std::string& path, bool waits) {
     }
 }
 
+File File::claim(const std::string& path) {
+    File lock = open_handle(path, read_write, 0, OPEN_ALWAYS,
+                            FILE_FLAG_DELETE_ON_CLOSE | FILE_ATTRIBUTE_HIDDEN);
+    if (!lock && errno == EBUSY) errno = EWOULDBLOCK;
+    return lock;
+}
+
 bool File::write(std::int64_t position, core::BytesView bytes, core::BytesView rest) const {
     for (DWORD count = 0; !bytes.empty(); bytes = bytes.subspan(count), position += count) {
         OVERLAPPED at = overlapped_at(position);

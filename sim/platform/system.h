@@ -30,6 +30,8 @@ void watch_signals(void (*on_interruption)(), void (*on_fatal)());
 [[noreturn]] void exit_now(int code, std::string_view message);
 
 ProcessId this_process();
+/// Each as `NAME=VALUE`.
+std::vector<std::string> environment_variables();
 /// Empty if it is unknown.
 std::string executable_path();
 bool is_terminal(std::FILE* stream);

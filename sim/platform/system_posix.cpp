@@ -17,6 +17,9 @@
 #include <filesystem>
 #include <numeric>
 
+// NOLINTNEXTLINE(readability-redundant-declaration): macOS does not declare it
+extern "C" char** environ;
+
 namespace brokerscope::sim::platform {
 
 namespace {
@@ -55,6 +58,12 @@ void watch_signals(void (*on_interruption)(), void (*on_fatal)()) {
 void exit_now(int code, std::string_view message) {
     (void)!::write(STDERR_FILENO, message.data(), message.size());
     ::_exit(code);
+}
+
+std::vector<std::string> environment_variables() {
+    std::vector<std::string> variables;
+    for (char** entry = environ; *entry != nullptr; ++entry) variables.emplace_back(*entry);
+    return variables;
 }
 
 ProcessId this_process() { return ::getpid(); }

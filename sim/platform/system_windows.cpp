@@ -65,6 +65,12 @@ void exit_now(int code, std::string_view message) {
     std::_Exit(code);
 }
 
+std::vector<std::string> environment_variables() {
+    std::vector<std::string> variables;
+    for (char** entry = _environ; *entry != nullptr; ++entry) variables.emplace_back(*entry);
+    return variables;
+}
+
 ProcessId this_process() { return static_cast<ProcessId>(GetCurrentProcessId()); }
 
 std::string executable_path() {

@@ -19,6 +19,7 @@
 #include "sim/world/app/service.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -28,7 +29,13 @@ namespace {
 
 constexpr std::int32_t broker_port = 9092;
 constexpr std::int32_t controller_port = 9093;
-constexpr std::string_view cluster_id = "brokerscope-cluster-00";  // 22 characters, as Kafka's are
+
+std::string cluster_id_of(const scenario::Scenario& scenario) {
+    const Outside* outside = scenario.came.outside.get();
+    // It has 22 characters, like Kafka's.
+    return outside == nullptr || outside->cluster_id.empty() ? "brokerscope-cluster-00"
+                                                             : outside->cluster_id;
+}
 
 Latency latency_of(const scenario::Latency& spec) {
     using Shape = scenario::Latency::Shape;
@@ -112,7 +119,7 @@ std::vector<core::ControllerOptions> controller_options(const scenario::Scenario
         core::ControllerOptions& options = all.emplace_back();
         options.node_id = controller.node_id;
         options.port = controller_port;
-        options.cluster_id = cluster_id;
+        options.cluster_id = cluster_id_of(scenario);
         options.fixes = scenario.cluster.fixes;
         options.voters = voters_of(scenario);
         options.ignores_file_name_case =
@@ -126,7 +133,7 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
                                    const scenario::Broker& broker) {
     core::BrokerOptions options;
     options.id = broker.node_id;
-    options.cluster_id = cluster_id;
+    options.cluster_id = cluster_id_of(scenario);
     options.host = broker.id;
     options.port = broker_port;
     if (!broker.rack.empty()) options.rack = broker.rack;
@@ -266,10 +273,42 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
     return options;
 }
 
-/// Several instances write to one database: it lies on a volume of the family.
-bool shares_a_sink(const scenario::Scenario& scenario, const scenario::Client& client) {
-    return client.consumer && client.consumer->process.sink &&
-           std::ranges::count(scenario.clients, client.family, &scenario::Client::family) > 1;
+core::Clock& work_clock(World& world, const core::Env& env) {
+    return world.work_clock(world.node(env.name()));
+}
+
+/// The name of its sink's database; empty without a sink.
+std::string database_of(const scenario::Client& client) {
+    return client.consumer && client.consumer->process.sink ? client.consumer->process.sink->table
+                                                            : "";
+}
+
+/// A database that several nodes write to is on a volume of that name.
+std::string volume_of(const scenario::Scenario& scenario, const scenario::Client& client) {
+    const std::string database = database_of(client);
+    return std::ranges::count(scenario.clients, database, database_of) > 1 ? database : "";
+}
+
+/// Pre: `client` has a sink, and `memories` has it and the clients before it.
+SinkShare share_of_sink(const scenario::Scenario& scenario, const scenario::Client& client,
+                        const Memories& memories) {
+    const std::string database = database_of(client);
+    ASSERT(client.consumer.has_value());
+    const std::string group = client.consumer->group();
+    auto users =
+        scenario.clients | std::views::filter([&](const scenario::Client& other) {
+            return other.profile != scenario::Client::outside && database_of(other) == database;
+        });
+    const auto first = std::ranges::find_if(users, [&](const scenario::Client& other) {
+        return other.family == client.family ||
+               (!group.empty() && other.consumer->group() == group);
+    });
+    SinkShare share{.rows = &memories.at(first->id)->sink_rows};
+    if (first != users.begin()) share.suffix = "/" + first->family;
+    if (std::ranges::any_of(users,
+                            [&](const auto& other) { return other.family != client.family; }))
+        share.inbox = database;
+    return share;
 }
 
 }  // namespace
@@ -353,24 +392,23 @@ void add_nodes(World& world, const scenario::Scenario& scenario, std::uint64_t s
             if (process.on_error == scenario::OnError::dead_letter || !process.emit.empty())
                 options.output = producer_options(scenario, client, client.consumer->output);
         }
-        const bool shares = shares_a_sink(scenario, client);
-        const auto first =
-            std::ranges::find(scenario.clients, client.family, &scenario::Client::family);
-        if (shares) options.sink_rows = &memories[first->id]->sink_rows;
+        if (!database_of(client).empty()) options.sink = share_of_sink(scenario, client, memories);
         world.add_node({.name = client.id,
-                        .make = [options = std::move(options), &memory = *memory,
-                                 &records](core::Env& env) -> std::unique_ptr<core::Handler> {
-                            return std::make_unique<Application>(env, options, memory, records);
+                        .make = [options = std::move(options), &memory = *memory, &records,
+                                 &world](core::Env& env) -> std::unique_ptr<core::Handler> {
+                            return std::make_unique<Application>(env, work_clock(world, env),
+                                                                 options, memory, records);
                         },
                         .cpu = cpu_of(scenario.cluster.cpu),
                         .disk = disk_of(scenario.cluster.disk),
-                        .volume = shares ? client.family : ""});
+                        .volume = volume_of(scenario, client)});
     }
     for (const scenario::Service& service : scenario.services)
-        world.add_node({.name = service.id,
-                        .make = [&service](core::Env& env) -> std::unique_ptr<core::Handler> {
-                            return std::make_unique<Service>(env, service);
-                        }});
+        world.add_node(
+            {.name = service.id,
+             .make = [&service, &world](core::Env& env) -> std::unique_ptr<core::Handler> {
+                 return std::make_unique<Service>(env, work_clock(world, env), service);
+             }});
     for (const scenario::Topic& topic : scenario.cluster.topics)
         if (!topic.later) add_task(tasks, topic);
     for (const scenario::Client& client : scenario.clients)

@@ -23,6 +23,15 @@ bool is_scaled_up(const scenario::Scenario& scenario, const scenario::Client& cl
     });
 }
 
+bool is_processed(const scenario::Scenario& scenario, const std::string& topic) {
+    return std::ranges::any_of(scenario.clients, [&](const scenario::Client& client) {
+        return client.consumer && client.consumer->process.given &&
+               (std::ranges::count(client.consumer->subscribe, topic) > 0 ||
+                std::ranges::count(client.consumer->assign, topic, &core::TopicPartition::topic) >
+                    0);
+    });
+}
+
 ScopeRule rule_for(const scenario::Scenario& scenario, trace::NameTable& names,
                    const GroupMembers& members) {
     const GroupMember first = members.front();
@@ -37,6 +46,7 @@ ScopeRule rule_for(const scenario::Scenario& scenario, trace::NameTable& names,
     // A group may have a thousand members, and its topics as many partitions.
     std::set<trace::Partition> assigned;
     std::set<trace::Name> subscribed;
+    std::set<std::string> outputs;
     const auto add = [&](trace::Partition partition) {
         if (assigned.insert(partition).second) rule.assigned.push_back(partition);
     };
@@ -44,6 +54,7 @@ ScopeRule rule_for(const scenario::Scenario& scenario, trace::NameTable& names,
         rule.nodes.push_back(names.intern(client->id));
         rule.processes &= consumer->process.given;
         rule.emits |= !consumer->process.emit.empty();
+        outputs.insert(consumer->process.emit);
         if (scenario::reads_committed(*client)) rule.read_committed.insert(rule.nodes.back());
         for (const core::TopicPartition& partition : consumer->assign)
             add({names.intern(partition.topic), partition.partition});
@@ -54,6 +65,10 @@ ScopeRule rule_for(const scenario::Scenario& scenario, trace::NameTable& names,
                 add({name, i});
         }
     }
+    rule.passes_on = rule.emits && rule.effect.empty() &&
+                     std::ranges::all_of(outputs, [&](const std::string& topic) {
+                         return is_processed(scenario, topic);
+                     });
     return rule;
 }
 

@@ -10,6 +10,7 @@
 #include "sim/run/ending/disk_audit.h"
 #include "sim/run/process_of.h"
 #include "sim/run/record_contents.h"
+#include "sim/run/standstill.h"
 #include "sim/run/topic_ids.h"
 #include "sim/world/app/auditor.h"
 
@@ -58,6 +59,23 @@ scenario::Scenario without_joined(scenario::Scenario scenario) {
     return scenario;
 }
 
+Auditor::NewLeader leaders_from_now_on(const World& world, const scenario::Scenario& scenario) {
+    const auto find = [&world, cluster = scenario.cluster](const core::TopicPartition& partition) {
+        const core::MetadataImage* image = committed_metadata(world, cluster);
+        return image == nullptr ? nullptr : image->find_partition(partition);
+    };
+    std::map<core::TopicPartition, core::LeaderEpoch> epochs;
+    for (const core::TopicPartition& partition : partitions_of(scenario))
+        if (const auto* known = find(partition)) epochs.emplace(partition, known->leader_epoch);
+    return [find, epochs = std::move(epochs)](const core::TopicPartition& partition) {
+        const auto* known = find(partition);
+        const auto before = epochs.find(partition);
+        const bool is_new =
+            known != nullptr && before != epochs.end() && known->leader_epoch > before->second;
+        return is_new ? known->leader : core::no_broker;
+    };
+}
+
 }  // namespace
 
 Run::Run(scenario::Scenario scenario, RunOptions options)
@@ -73,6 +91,7 @@ Run::Run(scenario::Scenario scenario, RunOptions options)
       boot_(scenario_, world_.names()),
       kinds_seen_(trace::kind_count, false) {
     for (const scenario::Fault& edit : options_.edits) add_growth(scenario_, edit.action);
+    world_.limit_steps(step_limit_of(scenario_));
     if (options_.record || options_.run_checks) world_.subscribe(observers_);
     if (options_.listener != nullptr) world_.subscribe(*options_.listener);
     world_.subscribe(*this);
@@ -269,11 +288,14 @@ std::string Run::missing_at_boot() const {
 void Run::begin_story() {
     // A cluster with data serves whatever has recovered, as Kafka does.
     if (!scenario_.came.outside || !scenario_.came.outside->has_earlier_data)
-        boot_error_ = missing_at_boot();
+        error_ = missing_at_boot();
     else if (const core::MetadataImage* metadata = committed_metadata(world_, scenario_.cluster))
         guests_->topics().adopt(*metadata);
     world_.shutdown(world_.node("admin"));
-    if (!boot_error_.empty()) return end();
+    if (!error_.empty()) {
+        error_.insert(0, "the cluster was not up by time 0: ");
+        return end();
+    }
     enter(trace::Phase::story);
     disks_.begin();
     for (const scenario::Broker& broker : scenario_.cluster.brokers)
@@ -318,7 +340,8 @@ void Run::begin_audit() {
     const NodeId auditor = world_.add_node(
         {.name = "auditor", .make = [this](core::Env& env) {
              return std::make_unique<Auditor>(
-                 env, brokers_in_touch(), partitions_of(whole_scenario()), groups_with_offsets());
+                 env, brokers_in_touch(), partitions_of(whole_scenario()), groups_with_offsets(),
+                 leaders_from_now_on(world_, whole_scenario()));
          }});
     world_.start(auditor);
     look_again();
@@ -363,13 +386,19 @@ void Run::judge_disks(trace::EventId ended) {
 
 void Run::end() {
     const trace::EventId ended = enter(trace::Phase::ended);
-    if (options_.run_checks && boot_error_.empty() && !only_counts()) judge_disks(ended);
+    if (options_.run_checks && error_.empty() && !only_counts()) judge_disks(ended);
     // The step that ends a run may go on to one more input: nobody listens to it.
     world_.unsubscribe(observers_);
     world_.unsubscribe(*this);
     if (options_.listener != nullptr) world_.unsubscribe(*options_.listener);
     world_.network().set_tap(nullptr);
     observers_.recorder().finish();
+}
+
+void Run::end_if_stuck() {
+    if (!world_.is_stuck() || has_ended()) return;
+    error_ = describe_standstill(scenario_, world_, injector_->ledger());
+    end();
 }
 
 bool Run::brokers_have_joined() const {
@@ -424,11 +453,12 @@ void Run::look() {
 bool Run::step() {
     if (has_ended()) return false;
     world_.step();
+    end_if_stuck();
     return !has_ended();
 }
 
 bool Run::run_until(core::Instant until) {
-    while (!has_ended()) {
+    for (end_if_stuck(); !has_ended(); end_if_stuck()) {
         if (world_.next_time() > until) {
             world_.run_until(until);
             return true;
@@ -453,7 +483,7 @@ void Run::finish(const std::function<bool()>& go_on) {
 }
 
 void Run::run_others(const std::function<bool()>& go_on) {
-    if (!boot_error_.empty() || !options_.run_checks) return;
+    if (!error_.empty() || !options_.run_checks) return;
     for (const auto& [variant, scenario] : scenario_.others.by_variant) {
         if (others_.contains(variant) || is_given_up_) continue;
         scenario::Scenario other = *scenario;
@@ -518,7 +548,7 @@ Report Run::judge(RecordList* list) {
     const ClientHistory& history = observers_.history();
     const Invariants& invariants = observers_.invariants();
     const Promise unsettled = invariants.unjudged(Invariant::conv).value_or(Promise{});
-    const bool is_whole = has_ended() && !only_counts();
+    const bool is_whole = has_ended() && !only_counts() && !world_.is_stuck();
     const RunEnding ending{.settled = is_whole && scenario_.settle != scenario::Settle::none,
                            .impairments = impairments_,
                            .writable = invariants.writable(),
@@ -550,7 +580,7 @@ Report Run::judge(RecordList* list) {
          .end = end_or_now(),
          .reached_duration = reached_duration_,
          .incomplete = !is_whole || is_given_up_ || (expects_programs() && !scenario_.came.outside),
-         .allowances = &allowances,
+         .allowances = allowances,
          .account = std::move(account),
          .effects = std::move(effects)});
     report.rare_states = observers_.rare_states().reached();

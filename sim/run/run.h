@@ -70,8 +70,9 @@ public:
 
     bool has_ended() const { return phase_ == trace::Phase::ended; }
     trace::Phase phase() const { return phase_; }
-    /// Why the cluster was not up by time 0; empty if it was. Such a run has ended.
-    const std::string& boot_error() const { return boot_error_; }
+    /// Why the run has ended without a result, as `WHAT: DETAILS`: the cluster was not up by time
+    /// 0, or virtual time stands still. Otherwise it is empty.
+    const std::string& error() const { return error_; }
 
     /// Does an edit behind everything of this instant, one nanosecond later, and returns it with
     /// its stamp.
@@ -173,6 +174,7 @@ private:
     std::vector<std::string> groups_with_offsets() const;
     void judge_disks(trace::EventId ended);
     void end();
+    void end_if_stuck();
     void look();  // the periodic look whether a phase is over
     void look_again();
     bool brokers_have_joined() const;
@@ -209,7 +211,7 @@ private:
     core::Instant phase_since_;
     bool until_seen_ = false;
     bool reached_duration_ = false;
-    std::string boot_error_;
+    std::string error_;
     std::map<std::string, MetricValues> others_;  ///< by variant
     bool is_given_up_ = false;                    ///< `finish` was told to stop
 };

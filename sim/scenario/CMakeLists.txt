@@ -1,6 +1,6 @@
 brokerscope_library(sim/scenario
     SOURCES clock_forward.cpp diagnostics.cpp disk_spec.cpp event_fields.cpp expression.cpp fault_models.cpp
-            fault_spec.cpp key_hash.cpp load.cpp metric_names.cpp scenario.cpp transactions.cpp
+            fault_spec.cpp guarantees.cpp key_hash.cpp load.cpp metric_names.cpp scenario.cpp transactions.cpp
             variant_title.cpp format/client_shapes.cpp format/fault_shapes.cpp format/form_check.cpp
             format/forms.cpp format/lesson_shapes.cpp format/schema.cpp format/shaped_value.cpp
             format/shapes.cpp format/validate.cpp read/bootstrap.cpp read/includes.cpp read/limits.cpp

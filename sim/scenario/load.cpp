@@ -98,6 +98,9 @@ Scenario resolve(const Node& document, Diagnostics& diagnostics) {
     read_head(view, scenario);
     scenario.cluster = read_cluster(view["cluster"], diagnostics);
     read_later_topics(view["faults"], scenario.cluster, diagnostics);
+    if (!check_cluster_size(scenario.cluster, view["cluster"], diagnostics) ||
+        !check_client_count(view["clients"], diagnostics))
+        return scenario;
     scenario.clients = read_clients(view["clients"], view["faults"], scenario.cluster, diagnostics);
     remark_on_cluster_settings(view["cluster"], scenario, diagnostics);
     scenario.services = read_services(view["services"], scenario, diagnostics);
@@ -460,7 +463,7 @@ std::expected<LoadedVariants, Diagnostics> load_variants(std::string_view text,
 std::expected<Scenario, Diagnostics> load_file(const std::string& path,
                                                const LoadOptions& options) {
     // One byte more than a file may have, so that a larger one shows.
-    const auto text = read_input_file(path, document_bytes_max + 1);
+    const auto text = read_input_start(path, document_bytes_max + 1);
     if (!text) {
         Diagnostics diagnostics({path});
         diagnostics.add({1, 1, 0}, "cannot read the file; check its path and permissions");

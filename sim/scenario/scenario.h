@@ -250,7 +250,6 @@ struct Expectation {
     std::string name;
     std::string scope;
     Comparison must;
-    bool is_implied = false;  ///< not written, but part of a named guarantee
     friend bool operator==(const Expectation&, const Expectation&) = default;
 };
 
@@ -263,12 +262,30 @@ struct Compared {
     friend bool operator==(const Compared&, const Compared&) = default;
 };
 
+enum class Guarantee : std::uint8_t {
+    none,
+    at_most_once,
+    at_least_once,
+    effectively_once,
+    exactly_once,
+    latest_value,
+    key_order,
+    total_order,
+    by_default,  ///< at-least-once for records about which `expect` says nothing
+};
+
+struct ExpectedGuarantee {
+    Guarantee name = Guarantee::by_default;
+    std::string scope = {};  ///< a topic or a side effect; empty: all others
+    friend bool operator==(const ExpectedGuarantee&, const ExpectedGuarantee&) = default;
+};
+
 struct Expect {
-    std::vector<Expectation> checks;      ///< `guarantee` written out, each (name, scope) once
-    std::vector<Expectation> counts;      ///< sent, acked, failed …
-    std::vector<Expectation> metrics;     ///< by metric name
-    std::vector<Compared> compare;        ///< with variants of the file
-    std::vector<std::string> guarantees;  ///< as written
+    std::vector<Expectation> checks;              ///< each (name, scope) once
+    std::vector<Expectation> counts;              ///< sent, acked, failed …
+    std::vector<Expectation> metrics;             ///< by metric name
+    std::vector<Compared> compare;                ///< with variants of the file
+    std::vector<ExpectedGuarantee> guarantees;    ///< as written
     std::vector<core::trace::KindIndex> reaches;  ///< kinds that must have occurred
     std::vector<std::string> broken;              ///< invariants that may break
     friend bool operator==(const Expect&, const Expect&) = default;

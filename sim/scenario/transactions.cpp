@@ -1,6 +1,6 @@
 #include "sim/scenario/transactions.h"
 
-#include "sim/scenario/check_table.h"
+#include "sim/scenario/guarantees.h"
 
 #include <algorithm>
 
@@ -28,8 +28,7 @@ bool has_transactions(const Scenario& scenario) {
 
 bool expects_transactions(const Scenario& scenario) {
     return std::ranges::any_of(check_table, [&](const CheckInfo& info) {
-        return is_about_transactions(info.check) &&
-               std::ranges::count(scenario.expect.checks, info.name, &Expectation::name) > 0;
+        return is_about_transactions(info.check) && asks_for(scenario.expect, info.check);
     });
 }
 

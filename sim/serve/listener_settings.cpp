@@ -151,7 +151,22 @@ private:
 
     /// The loader has applied the valid values, and has dropped the others.
     void check_authorizer() {
-        if (find("authorizer.class.name") == nullptr) return;
+        const auto has_authorizer = [](const scenario::Broker& broker) {
+            const auto setting = broker.config.find("authorizer.class.name");
+            return setting != broker.config.end() && !setting->second.empty();
+        };
+        if (find("authorizer.class.name") == nullptr) {
+            if (errors_.empty() &&
+                (flags_.asks_for_acls || std::ranges::any_of(cluster_.brokers, has_authorizer)))
+                add_once(errors_,
+                         fmt::format("brokerscope: {}, but a setting leaves {} without "
+                                     "authorizer.class.name, so any client could use it. Remove "
+                                     "one of them.",
+                                     flags_.asks_for_acls ? "--acls is given"
+                                                          : "other brokers enforce ACLs",
+                                     broker_id()));
+            return;
+        }
         for (const char* name :
              {"authorizer.class.name", "super.users", "allow.everyone.if.no.acl.found"}) {
             const PortSetting* setting = find(name);
@@ -213,6 +228,10 @@ private:
             rules.client_auth = value == "none" ? ClientAuth::none : ClientAuth::requested;
         else
             fail(*setting, "expected required, requested or none");
+        if (flags_.asks_for_client_certificates && rules.client_auth != ClientAuth::required)
+            fail(*setting, value +
+                               " contradicts --client-cert, which requires a certificate from "
+                               "every client; remove one of them");
     }
 
     void add_mechanisms(PortRules& rules, const std::string& listener) {
@@ -264,7 +283,8 @@ private:
             return add_listeners(*listeners, advertised != nullptr && !advertised->is_included
                                                  ? advertised
                                                  : nullptr);
-        if (listeners == nullptr && advertised != nullptr && !advertised->is_included)
+        if (listeners == nullptr && advertised != nullptr && !advertised->is_included &&
+            !flags_.stays_on_loopback)
             return add_advertised(*advertised);
         // An included file describes other machines. Its protocols still are the least to require.
         for (const PortSetting* unused : {listeners, advertised}) {
@@ -377,6 +397,18 @@ std::expected<ListenerPlan, std::vector<std::string>> plan_listeners(
     const scenario::Cluster& cluster, const std::vector<scenario::PortSetting>& settings,
     const ListenerFlags& flags) {
     return ListenerPlanner(cluster, settings, flags).run();
+}
+
+std::expected<std::vector<PortRules>, std::vector<std::string>> plan_loopback_ports(
+    const scenario::ServedScenario& served, ListenerFlags flags) {
+    flags.address = "127.0.0.1";
+    flags.stays_on_loopback = true;
+    const auto plan = plan_listeners(served.scenario.cluster, served.port_settings, flags);
+    if (!plan) return std::unexpected(plan.error());
+    ASSERT(plan->listeners.size() == 1);
+    std::vector<PortRules> rules;
+    for (const ListenerPort& port : plan->listeners.front().ports) rules.push_back(port.rules);
+    return rules;
 }
 
 }  // namespace brokerscope::sim

@@ -17,6 +17,10 @@ struct ListenerFlags {
     bool has_tls = false;
     bool has_users = false;
     bool has_client_certificates = false;
+    /// The options of this very command line. No setting may cancel them.
+    bool asks_for_acls = false;
+    bool asks_for_client_certificates = false;
+    bool stays_on_loopback = false;  ///< whatever the settings advertise
 };
 
 struct ListenerPlan {
@@ -29,5 +33,9 @@ struct ListenerPlan {
 std::expected<ListenerPlan, std::vector<std::string>> plan_listeners(
     const scenario::Cluster& cluster, const std::vector<scenario::PortSetting>& settings,
     const ListenerFlags& flags);
+
+/// For a front end that chooses its own ports on loopback: what each broker's port must require.
+std::expected<std::vector<security::PortRules>, std::vector<std::string>> plan_loopback_ports(
+    const scenario::ServedScenario& served, ListenerFlags flags);
 
 }  // namespace brokerscope::sim

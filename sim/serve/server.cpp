@@ -1,5 +1,6 @@
 #include "sim/serve/server.h"
 
+#include "core/base/hash.h"
 #include "core/base/printable.h"
 #include "core/broker/broker.h"
 #include "core/metadata/metadata_image.h"
@@ -56,7 +57,9 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
             if (options.on_data_change) options.on_data_change(change);
     }
     Outside outside = server->describe_outside(options);
-    // The same seed would draw the IDs of existing topics and of the brokers' earlier processes.
+    // The same seed would draw the topic IDs of another folder, and the IDs of this one's existing
+    // topics and earlier broker processes.
+    if (options.data) scenario.seed += core::hash64(outside.cluster_id) >> 32;
     if (outside.has_earlier_data) scenario.seed += static_cast<std::uint64_t>(wall_clock().value);
     outside.before = std::make_shared<scenario::Scenario>(scenario);
     scenario.came.outside = std::make_shared<Outside>(std::move(outside));
@@ -75,9 +78,8 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
         if (const auto recovered = server->recover(); !recovered)
             return std::unexpected(recovered.error());
     server->run_->run_until(core::Instant{0});
-    if (!server->run_->boot_error().empty())
-        return std::unexpected("the cluster was not up by time 0: " +
-                               core::printable(server->run_->boot_error()));
+    if (!server->run_->error().empty())
+        return std::unexpected(core::printable(server->run_->error()));
     if (const auto added = add_users(*server); !added) return std::unexpected(added.error());
     return server;
 }
@@ -104,6 +106,7 @@ Outside Server::describe_outside(const ServerOptions& options) {
             outside.more_advertised.push_back(port.advertised);
     if (!data_) return outside;
     outside.history_max = options.history_max.value_or(INT64_MAX);
+    outside.cluster_id = data_->cluster_id();
     outside.has_earlier_data = data_->is_used();
     outside.is_earlier_data_whole = data_->inspection().is_whole;
     outside.ignores_file_name_case = data_->ignores_case();
@@ -250,6 +253,7 @@ void Server::end(const std::function<bool()>& go_on) {
 
 void Server::close_data() {
     if (!data_ || !run_->has_ended()) return;
+    data_->begin_closing();
     World& world = run_->world();
     const auto stop = [&](const std::string& name) {
         const NodeId node = world.node(name);

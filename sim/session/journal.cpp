@@ -5,7 +5,6 @@
 #include "sim/run/guests/acts_from_outside.h"
 #include "sim/run/guests/guest_recording.h"
 #include "sim/run/run.h"
-#include "sim/scenario/input/input_file.h"
 #include "sim/session/replay.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"
@@ -209,7 +208,7 @@ std::expected<void, std::string> Journal::append() {
 }
 
 std::expected<LoadedTrace, std::string> load_trace_or_journal(const std::string& path) {
-    const auto bytes = read_input_file(path);
+    const auto bytes = read_trace_bytes(path);
     if (!bytes) return std::unexpected("cannot read: " + bytes.error());
     auto journal = read_trace(core::as_bytes(*bytes));
     if (!journal || std::ranges::none_of(journal->header.more, is_journal_key)) return journal;

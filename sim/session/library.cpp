@@ -88,7 +88,7 @@ std::expected<std::string, std::string> find_scenario(const std::string& name) {
         known.push_back(entry.id);
     }
     std::error_code error;
-    if (fs::is_regular_file(name, error)) return name;
+    if (fs::is_regular_file(name, error) || name.ends_with(".trace")) return name;
     if (entries.empty()) return std::unexpected(why_no_library());
     return std::unexpected(fmt::format("there is no scenario \"{}\" in the library{}", name,
                                        scenario::did_you_mean(name, known)));

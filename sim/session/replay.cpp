@@ -5,6 +5,7 @@
 #include "sim/judge/trace/files/trace_difference.h"
 #include "sim/run/run.h"
 #include "sim/session/journal.h"
+#include "sim/session/version.h"
 
 #include <fmt/format.h>
 

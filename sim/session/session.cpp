@@ -23,11 +23,7 @@ Session::Session(scenario::Scenario scenario, std::vector<scenario::Fault> edits
 
 Session::~Session() = default;
 
-std::string Session::complaint() const {
-    if (!run_->boot_error().empty())
-        return "the cluster was not up by time 0: " + run_->boot_error();
-    return "";
-}
+std::string Session::complaint() const { return run_->error(); }
 
 void Session::to_end() {
     const std::uint64_t events = run_->recorder().event_count();

@@ -234,7 +234,7 @@ Report Judge::report(const LoadedTrace& trace, RecordList* list) {
                                    .end = now_,
                                    .reached_duration = reached_duration_,
                                    .incomplete = !has_ended,
-                                   .allowances = &allowances,
+                                   .allowances = allowances,
                                    .account = std::move(account),
                                    .effects = std::move(effects)});
 }

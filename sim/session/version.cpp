@@ -19,7 +19,8 @@ std::int64_t early_release_of(const TraceHeader& header) {
     // Release 0.3.0 calls itself 0.2.0, and differs only by this key.
     const bool is_0_3_0 =
         std::ranges::count(header.more, "settings", &HeaderPairs::value_type::first) > 0;
-    return header.product == "brokerscope 0.2.0" && !is_0_3_0 ? 2 : 0;
+    if (header.product == "brokerscope 0.2.0") return is_0_3_0 ? 3 : 2;
+    return header.product == "brokerscope 0.4.0" ? 4 : 0;
 }
 
 }  // namespace brokerscope::sim

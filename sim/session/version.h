@@ -14,8 +14,8 @@ std::string_view product_version();
 /// `product` and `codecs` filled in, all else empty.
 TraceHeader this_product();
 
-/// 1 for a trace of release 0.1.0 or earlier, and 2 for one of 0.2.0. Those had other defaults than
-/// all later releases, for which it is 0.
+/// The minor version of the release that wrote a trace, up to 0.4.0; 1 before 0.1.0. Their scenario
+/// text can mean something else than that of later releases, for which it is 0.
 std::int64_t early_release_of(const TraceHeader& header);
 
 }  // namespace brokerscope::sim

@@ -4,6 +4,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -110,7 +111,7 @@ def test_bitnamis_transaction_log_has_one_replica(audit, prefix):
 
 def test_a_setting_of_confluent_server_is_no_misspelling(audit):
     write(audit, "cp-server")
-    assert "is not a setting" not in audit("cp-server.yaml --faults one-broker --runs 2")
+    assert "is not a setting" not in audit("cp-server.yaml --faults one-broker --runs 2", code=1)
 
 
 @pytest.mark.parametrize(("brokers", "cluster"), [(1, "assumed"), (3, "compose.yml")])
@@ -256,7 +257,8 @@ def test_the_hook_gates_with_the_users_arguments(audit, tmp_path, monkeypatch, f
 
     def hook():
         git("add", ".")
-        return subprocess.run(["pre-commit", "run"], capture_output=True, text=True, check=False)
+        command = [sys.executable, "-m", "pre_commit", "run"]
+        return subprocess.run(command, capture_output=True, text=True, check=False)
 
     definition = Path(__file__).resolve().parents[2] / ".pre-commit-hooks.yaml"
     audit.write({f"hooks/{definition.name}": definition.read_text()})
@@ -284,3 +286,20 @@ def test_a_config_server_has_the_settings_of_the_application_that_asks_for_them(
     audit.write({"shop/application.yml": own, "config/shop-service.properties": SAFE})
     audit.write({"shop/build.gradle": "implementation 'org.springframework.kafka:spring-kafka'"})
     assert list(audit.rows("." + GATE, code=0)) == ["shop"]
+
+
+def test_a_scan_does_not_keep_unrelated_sources(audit):
+    body = "  int answer() { return 42; }\n" * 200
+    audit.write({f"p{n // 100}/C{n}.java": f"class C{n} {{\n{body}}}\n" for n in range(10_000)})
+    audit.write({"application.properties": SAFE})
+    # A child starts with its parent's peak, so pytest itself cannot be the parent.
+    measure = (
+        "import os, sys\n"
+        "_, status, usage = os.wait4(os.posix_spawn(sys.argv[1], sys.argv[1:], os.environ), 0)\n"
+        "print(status, usage.ru_maxrss)"
+    )
+    command = [os.environ["BROKERSCOPE_EXECUTABLE"], "audit", "--list", "."]
+    output = subprocess.check_output([sys.executable, "-c", measure, *command], text=True)
+    status, kilobytes = map(int, output.split()[-2:])
+    assert status == 0
+    assert kilobytes < 60_000

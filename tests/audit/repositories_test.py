@@ -45,7 +45,8 @@ def test_reports_have_the_place_and_a_counterexample(audit):
     report = audit.json(". --sarif sarif --junit junit --save out" + GATE, code=1)
     assert [unit["required"][0]["holds"] for unit in report["units"]] == [False, True]
     replay = [os.environ["BROKERSCOPE_EXECUTABLE"], "run", report["problems"][0]["scenario"]]
-    assert b"NO  lost-acked" in subprocess.run(replay, capture_output=True, check=False).stdout
+    told = subprocess.run(replay, capture_output=True, check=False).stdout
+    assert b"1 acknowledged but lost" in told
     result = json.loads(Path("sarif").read_text())["runs"][0]["results"][0]
     assert result["locations"][0]["physicalLocation"] == {
         "artifactLocation": {"uri": "a%20%3Cb%3E/application.properties"},

@@ -24,6 +24,7 @@ def files(tmp_path):
         ("controller-rf/*", "controller.properties:1: error: too-few-replicas"),
         ("profiles/* --profile prod", "application-prod.yml:4: error: acks-not-all"),
         ("profiles/application.yml", "application-prod.yml:4: error: acks-not-all"),
+        ("prod-profile/*", "application.yml:13: error: acks-not-all"),
         ("services/*/application.yml", "6: error: acks-not-all [billing:default]"),
         ("dotenv/compose.yml dotenv/.env", "compose.yml:3: error: min-isr-1"),
         ("dotenv/compose.yml", "KAFKA_MIN_INSYNC_REPLICAS: 2 (service kafka-1, "),
@@ -51,7 +52,8 @@ def test_another_format_is_not_read_as_properties(audit, name):
 
 
 def finding(audit, words, question):
-    return next(one for one in audit.json(words)["findings"] if one["question"] == question)
+    findings = audit.json(words + " --report-only")["findings"]
+    return next(one for one in findings if one["question"] == question)
 
 
 @pytest.mark.parametrize(
@@ -109,13 +111,14 @@ def test_naming_the_library_settles_it(audit):
 @pytest.mark.parametrize("name", ["secret-default.properties", "dollar.yml"])
 def test_no_part_of_a_password_is_printed(audit, name):
     words = name + " --faults one-broker --runs 2 --save out --html out/page --sarif out/sarif"
+    words += " --report-only"
     text = audit(words + " -v") + audit(words + " --json") + audit(name + " --list")
     assert "Example123" not in text + "".join(one.read_text() for one in Path("out").iterdir())
 
 
 def test_a_bad_application_on_a_bad_cluster_fits_in_25_lines(audit):
     audit.write({"rdkafka.conf": "acks=1\ngroup.id=a\n"})
-    lines = audit("single.yml rdkafka.conf --runs 20").splitlines()
+    lines = audit("single.yml rdkafka.conf --runs 20", code=1).splitlines()
     assert lines[0] == "FAIL: this configuration can lose records."
     assert len(lines) <= 25, "\n".join(lines)
 

@@ -196,15 +196,17 @@ TEST_F(CommandLine, output_that_cannot_be_written_is_noticed) {
 }
 
 TEST_F(CommandLine, a_file_is_written_whole_or_not_at_all) {
-    write("lost.pcap", "before");
     const std::string program = build_path("bin/brokerscope");
     for (const char* arguments : {" export dup-lost-response --to pcap --out lost.pcap",
                                   " run dup-lost-response -q --trace lost.pcap"}) {
+        const std::string before =
+            run_shell("rm -f *; " + program + arguments + " --seed 7; cksum *", folder_.path())
+                .text;
         // The shell's limit of 4 KiB stands for a disk that fills up.
         const Output full = run_shell("ulimit -f 8; " + program + arguments, folder_.path());
         EXPECT_EQ(full.exit, 1) << full.text;
         EXPECT_NE(full.text.find("lost.pcap: cannot write: "), std::string::npos) << full.text;
-        EXPECT_EQ(run_shell("cat *", folder_.path()).text, "before");
+        EXPECT_EQ(run_shell("cksum *", folder_.path()).text, before);
     }
 }
 

@@ -28,11 +28,11 @@ TEST(ReportOfAHealthyRun, speaks_of_one_order_over_all_only_where_somebody_asks)
         return run_brokerscope("run min-nothing-wrong.yaml " + more, folder).text;
     };
     EXPECT_THAT(report("-v"), Not(HasSubstr("order-global")));
-    EXPECT_THAT(report("--set clients.p.send.number=n"), HasSubstr("order-global"));
+    EXPECT_THAT(report("--set clients.p.send.number=n"), HasSubstr("pairs processed out of order"));
     EXPECT_THAT(report("--set 'expect.\"order-global\"=\">= 1\"'"), HasSubstr("order-global"));
     EXPECT_THAT(
         run_brokerscope("explain --json min-nothing-wrong.yaml --check order-global", folder).text,
-        HasSubstr("keeps order only within a partition"));
+        HasSubstr("which have no common order"));
 }
 
 TEST(ExplainVacuous, says_what_the_trigger_waited_for) {

@@ -50,7 +50,8 @@ TEST_F(Sweep, a_scenario_that_holds_with_every_seed) {
 }
 
 TEST_F(Sweep, a_failure_comes_with_the_line_that_replays_it) {
-    const Output output = run("sweep dup-lost-response --seeds 3..6 --set expect.dup-log=0");
+    const Output output = run("sweep dup-lost-response --seeds 3..6 --set expect.dup-log=0 -v");
+    EXPECT_TRUE(has(output, "shop/3 is in the log more than once. (4 runs)")) << output.text;
     EXPECT_EQ(output.exit, 1) << output.text;
     EXPECT_TRUE(has(output, "dup-log  4 runs, seeds 3, 4, 5, 6")) << output.text;
     const std::string line = "brokerscope run dup-lost-response --set expect.dup-log=0 --seed 3";
@@ -66,7 +67,7 @@ TEST_F(Sweep, a_fault_must_strike_with_some_seed_not_with_each) {
     EXPECT_LT(vacuous, 4);
     const Output output = run("sweep by-chance.yaml --seeds 1..30");
     EXPECT_EQ(output.exit, 0) << output.text;
-    EXPECT_TRUE(has(output, "idle-fault")) << output.text;
+    EXPECT_TRUE(has(output, "A fault had no effect in ")) << output.text;
     const Output never = run("sweep by-chance.yaml --seeds 1..5 --set 'faults.0.to=1ns'");
     EXPECT_EQ(never.exit, 1) << never.text;
     EXPECT_TRUE(has(never, "fault 0 pause had no effect with any seed")) << never.text;
@@ -110,18 +111,18 @@ TEST_F(Sweep, two_machines_share_the_seeds_and_are_added_up) {
     EXPECT_TRUE(has(twice, "seed 1 is also in an earlier file")) << twice.text;
 }
 
-TEST_F(Sweep, a_part_that_finds_something_does_not_end_the_others) {
+TEST_F(Sweep, a_part_that_finds_something_fails_and_can_be_merged) {
     const std::string program = build_path("bin/brokerscope") + " ";
     const std::string words = "sweep dup-lost-response --seeds 1..5 --set expect.dup-log=0";
     for (const char* rank : {"0", "1"}) {
         const std::string launched =
             std::string("OMPI_COMM_WORLD_SIZE=2 OMPI_COMM_WORLD_RANK=") + rank + " " + program;
-        EXPECT_EQ(run_shell(launched + words + " --out part", folder_.path()).exit, 0);
-        EXPECT_EQ(run_shell(launched + words, folder_.path()).exit, 1) << "nobody merges it";
+        EXPECT_EQ(run_shell(launched + words + " --out part", folder_.path()).exit, 1);
+        EXPECT_EQ(run_shell(launched + words, folder_.path()).exit, 1);
     }
     const Output sum = run("merge part.1-of-2 part.2-of-2");
     EXPECT_EQ(sum.exit, 1) << sum.text;
-    EXPECT_TRUE(has(sum, "dup-log  5 runs, seeds 1, 2, 3, 4, 5")) << sum.text;
+    EXPECT_TRUE(has(sum, "is in the log more than once. (5 runs)")) << sum.text;
 }
 
 TEST_F(Sweep, a_folder_is_all_its_scenarios) {
@@ -144,7 +145,9 @@ TEST_F(Sweep, interruption_keeps_what_is_done) {
         const Output output = run_shell(line + "; echo exit $?", folder_.path());
         EXPECT_TRUE(has(output, "exit 124") || has(output, "exit 130")) << output.text;
         EXPECT_TRUE(has(output, "verdict: ")) << output.text;
-        EXPECT_EQ(run("merge kept-" + signal).exit, 0);
+        const Output merged = run("merge kept-" + signal);
+        EXPECT_EQ(merged.exit, 1) << merged.text;
+        EXPECT_TRUE(has(merged, "the sweep is unfinished")) << merged.text;
     }
 }
 
@@ -171,7 +174,7 @@ TEST_F(Sweep, shrink_writes_a_scenario_that_still_finds_it) {
     EXPECT_TRUE(has(shrunk, "still triggers dup-log")) << shrunk.text;
     const Output least = run("run least.yaml");
     EXPECT_EQ(least.exit, 0) << text_of("least.yaml") << least.text;
-    EXPECT_TRUE(has(least, "sent 1,")) << text_of("least.yaml") << least.text;
+    EXPECT_TRUE(has(least, "1 record in orders")) << text_of("least.yaml") << least.text;
     const Output nothing = run("shrink by-chance.yaml");
     EXPECT_EQ(nothing.exit, 1) << nothing.text;
     EXPECT_TRUE(has(nothing, "nothing to shrink")) << nothing.text;

@@ -20,7 +20,7 @@ import tempfile
 from pathlib import Path
 
 EXIT_LEFT_OUT = 77
-NEEDS = {"node": "Node, 18 or newer", "cc": "a C compiler"}
+NEEDS = {"node": "Node.js", "cc": "a C compiler"}
 
 
 def blocks(page: str) -> list[tuple[str, str]]:
@@ -55,9 +55,8 @@ def main(brokerscope: str, page: str) -> int:
     folder = tempfile.mkdtemp(prefix="page-")
     os.chdir(folder)
     os.symlink(brokerscope, "brokerscope")
-    # Debian's packages belong to Debian's Python, whatever else is called python3.
-    os.symlink("/usr/bin/python3", "python3")
-    environment = {**os.environ, "PATH": f"{folder}:{os.environ['PATH']}"}
+    path = f"{folder}:{Path(sys.executable).parent}:{os.environ['PATH']}"
+    environment = {**os.environ, "PATH": path}
     # As if the wheel were installed.
     environment["PYTHONPATH"] = str(Path(page).parents[2] / "sim/serve/fixtures/python")
     environment["PYTEST_PLUGINS"] = "brokerscope.pytest_plugin"
@@ -65,9 +64,6 @@ def main(brokerscope: str, page: str) -> int:
     environment["BROKERSCOPE_EXECUTABLE"] = brokerscope
     behind: list[subprocess.Popen[bytes]] = []
     is_right, left_out = True, set()
-    if subprocess.run(["./python3", "-c", "import kafka"], capture_output=True).returncode != 0:
-        NEEDS["python3"] = "Debian's package python3-kafka"
-        left_out.add("python3")
     try:
         for kind, content in blocks(text):
             named = re.match(r"(?:#|//|/\*) (\w+\.\w+)", content)
@@ -77,14 +73,13 @@ def main(brokerscope: str, page: str) -> int:
                 continue
             for command, below in re.findall(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", content, re.M):
                 program = command.split()[0]
-                if program in left_out or (program != "python3" and not shutil.which(
-                        program, path=environment["PATH"])):
+                if not shutil.which(program, path=path):
                     left_out.add(program)
                 elif command.endswith("&"):
                     behind.append(subprocess.Popen(["bash", "-c", f"exec {command[:-1]}"],
                                                    stdout=subprocess.DEVNULL, env=environment,
                                                    start_new_session=True))
-                elif not ("shop.trace" in command and "python3" in left_out):
+                else:
                     is_right &= run(command, below.splitlines(), environment)
     finally:
         for process in behind:

@@ -23,15 +23,10 @@ from server import Server
 
 HERE = Path(__file__).parent
 PEERS = HERE / "peers"
-EXIT_NOT_THERE = 77
 
 
 class NotThere(Exception):
     """What has to be installed."""
-
-
-class OldNode(Exception):
-    """Which version of Node is needed."""
 
 
 # --- How each peer is called.
@@ -65,11 +60,8 @@ def librdkafka(folder: Path) -> list[str]:
 
 
 def on_go(name: str, package: str, folder: Path) -> list[str]:
-    if not shutil.which("/usr/bin/go"):
-        raise NotThere(f"Debian's packages golang-go and {package}")
     # Debian's packages are sources in one tree, without modules.
-    compiler = ["env", "GO111MODULE=off", "GOPATH=/usr/share/gocode", "GOROOT=", "GOFLAGS=",
-                "/usr/bin/go", "build"]
+    compiler = ["env", "GO111MODULE=off", "GOPATH=/usr/share/gocode", "GOFLAGS=", "go", "build"]
     sources = [str(PEERS / f"{name}.go"), str(PEERS / "contract.go")]
     return compiled(folder / name, compiler, sources,
                     {"cannot find package": f"Debian's package {package}"})
@@ -88,17 +80,14 @@ def on_debian_python(library: str, package: str, _: Path) -> list[str]:
     return [python, "-B", str(PEERS / f"python_{library}.py")]
 
 
-def on_pinned_python(library: str, folder: Path) -> list[str]:
-    """With the packages of requirements.txt."""
-    return [str(installed(folder / "python/bin/python")), "-B", str(PEERS / f"python_{library}.py")]
+def on_pinned_python(library: str, _: Path) -> list[str]:
+    """With the packages of tests/requirements.txt."""
+    return [sys.executable, "-B", str(PEERS / f"python_{library}.py")]
 
 
-def on_node(program: str, oldest: tuple[int, ...], folder: Path) -> list[str]:
+def on_node(program: str, folder: Path) -> list[str]:
     """With the packages of package.json."""
     os.environ["NODE_PACKAGES"] = str(installed(folder / "node"))
-    said = subprocess.run(["node", "--version"], capture_output=True, text=True).stdout.strip()
-    if tuple(map(int, said[1:].split("."))) < oldest:
-        raise OldNode(f"Node {'.'.join(map(str, oldest))} or newer, not {said}")
     return ["node", str(PEERS / program)]
 
 
@@ -120,14 +109,15 @@ def java(group_protocol: str, folder: Path) -> list[str]:
 COMMANDS: dict[str, Callable[[Path], list[str]]] = {
     "kcat": kcat,
     "librdkafka": librdkafka,
-    "python-kafka": partial(on_debian_python, "kafka", "Debian's package python3-kafka"),
+    "python-kafka": partial(on_pinned_python, "kafka"),
+    "python-kafka-2.0": partial(on_debian_python, "kafka", "Debian's package python3-kafka"),
     "confluent-kafka": partial(on_pinned_python, "confluent_kafka"),
     "aiokafka": partial(on_pinned_python, "aiokafka"),
     "sarama": partial(on_go, "sarama", "golang-github-shopify-sarama-dev"),
-    "kafkajs": partial(on_node, "kafkajs.mjs", (14, 0, 0)),
+    "kafkajs": partial(on_node, "kafkajs.mjs"),
     "java": partial(java, "classic"),
     "java-kip848": partial(java, "consumer"),
-    "platformatic": partial(on_node, "platformatic.mjs", (20, 19, 4)),
+    "platformatic": partial(on_node, "platformatic.mjs"),
 }
 
 
@@ -168,9 +158,6 @@ def main() -> int:
     except NotThere as missing:
         print(f"{asked.peer} needs {missing}. Run ./dev test --rest to install it.")
         return 1
-    except OldNode as needed:
-        print(f"{asked.peer} is skipped: it needs {needed}")
-        return EXIT_NOT_THERE
     names = (asked.stories or list(stories.STORIES)) * asked.rounds
     with ThreadPoolExecutor(4) as pool:
         outcomes = pool.map(partial(play, asked.brokerscope, command), names)

@@ -8,7 +8,7 @@ add_dependencies(test_compat brokerscope)
 
 foreach(release 9b65f67 4fb680f 4d70437)
     add_test(NAME compat.stored_formats.${release}
-             COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_formats.py
+             COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/stored_formats.py
                      $<TARGET_FILE:brokerscope> ${CMAKE_CURRENT_SOURCE_DIR}/${release})
     set_tests_properties(compat.stored_formats.${release} PROPERTIES LABELS compat TIMEOUT 600)
 endforeach()
@@ -22,18 +22,4 @@ if(TSHARK)
     set_tests_properties(compat.pcap PROPERTIES LABELS compat TIMEOUT 600)
 else()
     message(STATUS "tshark is missing: captures are not compared with Wireshark's reading")
-endif()
-
-find_program(CHROMIUM NAMES chromium chromium-browser google-chrome)
-if(CHROMIUM)
-    add_test(NAME compat.page
-        COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/page.sh $<TARGET_FILE:brokerscope> ${CHROMIUM})
-    add_test(NAME compat.site
-        COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/site.sh $<TARGET_FILE:brokerscope> ${CHROMIUM})
-    add_test(NAME compat.site.all
-        COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/site.sh $<TARGET_FILE:brokerscope> ${CHROMIUM} all)
-    set_tests_properties(compat.page compat.site PROPERTIES LABELS compat TIMEOUT 300)
-    set_tests_properties(compat.site.all PROPERTIES LABELS sweep TIMEOUT 1800)
-else()
-    message(STATUS "no chromium: pages are not played in a browser")
 endif()

@@ -58,7 +58,8 @@ std::vector<std::string> losses(const OrderedJson& was, const OrderedJson& is) {
 TEST(EarlierRecording, is_explained_with_its_cause_and_without_logs_that_its_programs_never_wrote) {
     const test::Output told = test::run_brokerscope("explain --full 9b0d3f2/real-programs.trace",
                                                     source_path("tests/compat"));
-    EXPECT_THAT(told.text, HasSubstr("at offsets 3 and 4 of t/0"));
+    EXPECT_THAT(told.text, HasSubstr("to t/0 at offset 3."));
+    EXPECT_THAT(told.text, HasSubstr("to t/0 at offset 4."));
     EXPECT_THAT(told.text, HasSubstr("without idempotence"));
     EXPECT_THAT(told.text, HasSubstr("[Broker id=3]"));
     EXPECT_THAT(told.text, testing::Not(HasSubstr("org.apache.kafka.clients")));
@@ -95,19 +96,23 @@ TEST_P(EarlierTrace, is_judged_by_its_stored_events_as_it_was) {
     // where the log ends now.
     const bool are_records_gone = GetParam() == std::string_view("repl-unclean-election");
     for (OrderedJson& check : was["checks"])
-        for (const char* name : {"order-log", "order-key", "order-global", "commit-regress"})
+        for (const char* name : {"order-log", "commit-regress"})
             if (are_records_gone && check["name"] == name) check["promised"] = false;
     for (OrderedJson& check : was["checks"]) {
-        // It let a broker's crash excuse a producer, and a dead-letter topic the order of another.
+        // It let a broker's crash excuse a producer.
         if (are_records_gone && check["name"] == "lost-unheard") check["promised"] = true;
-        if (GetParam() == std::string_view("flow-poison-pill") && check["name"] == "order-global")
-            check["promised"] = true;
         // It counted new records at reused offsets as duplicate deliveries.
         if (are_records_gone && check["name"] == "dup-delivery") {
             check["found"] = 0;
             check["witnesses"] = OrderedJson::array();
         }
     }
+    // It promised the order of side effects, although a repeat comes after newer records.
+    for (OrderedJson& check : was["checks"])
+        if (check["name"] == "order-key" || check["name"] == "order-global")
+            check["promised"] = false;
+    // It passed although a consumer reads a topic that no record reaches.
+    if (GetParam() == std::string_view("flow-poison-pill")) was["verdict"] = "inconclusive";
     // It counted a topic as unavailable from time 0 on, whenever it was made.
     std::vector<std::string> later;
     if (GetParam() == std::string_view("group-basics"))
@@ -156,7 +161,7 @@ TEST(EarlierCommand, every_way_to_look_at_a_trace_still_reads_it) {
     EXPECT_EQ(life.exit, 0);
     EXPECT_THAT(life.text, HasSubstr("record.effect"));
     EXPECT_THAT(run("explain dup-lost-response.trace").text,
-                HasSubstr("shop/3 was written more than once, at offsets 2 and 3"));
+                HasSubstr("shop/3 is in the log more than once."));
     EXPECT_THAT(run("export dup-lost-response.trace --to svg").text, HasSubstr("<svg"));
     EXPECT_THAT(run("export dup-lost-response.trace --to html").text, HasSubstr("<html"));
     EXPECT_EQ(run("export dup-lost-response.trace --to jsonl").lines.size(),

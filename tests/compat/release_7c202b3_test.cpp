@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include <fstream>
+#include <map>
 #include <set>
 
 namespace brokerscope::test {
@@ -41,14 +42,35 @@ bool depends_on_traffic(const std::string& path) {
 class ReleasedRun : public testing::TestWithParam<std::string> {
 protected:
     static json released_report() {
-        return json::parse(std::ifstream(samples + GetParam() + ".json"));
+        json report = json::parse(std::ifstream(samples + GetParam() + ".json"));
+        // The release did not count a repeat that comes after a newer record as out of order. It
+        // also judged two groups separately that have the same side effect.
+        const std::map<std::string, json> corrections{
+            {"dup-lost-response",
+             {{"order-key", {{"promised", false}}}, {"order-global", {{"promised", false}}}}},
+            {"group-zombie-gc",
+             {{"order-key", {{"promised", false}}},
+              {"order-global", {{"promised", false}, {"found", 3}}}}},
+            {"compaction-tombstone",
+             {{"lost-effect", {{"found", 0}, {"holds", false}}},
+              {"dup-effect", {{"found", 5}, {"holds", false}}},
+              {"order-key", {{"found", 1}, {"promised", false}}},
+              {"order-global", {{"found", 1}}}}}};
+        for (json& check : report["checks"]) {
+            const json changes =
+                corrections.at(GetParam()).value(check["name"].get<std::string>(), json::object());
+            check.update(changes);
+            if (changes.contains("found")) check.erase("witnesses");
+        }
+        if (GetParam() == "compaction-tombstone") report["verdict"] = "not-as-expected";
+        return report;
     }
 };
 
 TEST_P(ReleasedRun, the_scenario_gives_the_same_report) {
     const Output run = run_on_samples("run " + GetParam() + ".yaml --json");
-    ASSERT_EQ(run.exit, 0) << run.text;
     json released = released_report();
+    ASSERT_EQ(run.exit, released["verdict"] == "as-expected" ? 0 : 1) << run.text;
     // The release did not enforce these checks for a topic with one replica, even if nothing
     // failed.
     for (json& check : released["checks"])

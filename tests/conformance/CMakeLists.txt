@@ -17,28 +17,24 @@ foreach(scenario assignment-waits-for-interval split-batch-is-halved)
     set_tests_properties(conformance.scenario.${scenario} PROPERTIES LABELS compat TIMEOUT 60)
 endforeach()
 
-if(NOT DEBIAN_PYTHON)
-    return()
-endif()
-
 # The message schemas come from the kafka-clients jar that tests/clients installs.
 set(jars ${PROJECT_SOURCE_DIR}/build/tools/clients/java)
 add_test(NAME conformance.requests
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py requests --stored
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py requests --stored
             --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
 add_test(NAME conformance.requests.later
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py requests --stored
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py requests --stored
             --kafka 4.4.0 --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
 add_test(NAME conformance.scenario.clear-elr
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/clear_elr.py
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/clear_elr.py
             $<TARGET_FILE:brokerscope> ${jars})
 add_test(NAME conformance.served-transactions
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/served_transactions.py
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/served_transactions.py
             $<TARGET_FILE:brokerscope> ${jars})
 add_test(NAME conformance.librdkafka
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/librdkafka_errors.py
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/librdkafka_errors.py
             $<TARGET_FILE:brokerscope>)
-set(share_clients ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/share_clients_test.py
+set(share_clients ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/share_clients_test.py
     $<TARGET_FILE:brokerscope>)
 add_test(NAME conformance.share-consumer COMMAND ${share_clients} Consumer)
 add_test(NAME conformance.share-tools COMMAND ${share_clients} Slow)
@@ -51,16 +47,16 @@ set_tests_properties(conformance.share-consumer conformance.requests conformance
                      conformance.scenario.clear-elr PROPERTIES
                      LABELS "compat;waits" TIMEOUT 600 FIXTURES_REQUIRED clients)
 add_test(NAME conformance.differences
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/differences_test.py)
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/differences_test.py)
 set_tests_properties(conformance.differences PROPERTIES LABELS compat TIMEOUT 60)
 add_test(NAME conformance.programs
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py)
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py)
 set_tests_properties(conformance.programs PROPERTIES LABELS compat TIMEOUT 60)
 add_test(NAME conformance.outcomes
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py outcomes --stored
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py outcomes --stored
             --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
 add_test(NAME conformance.outcomes.rules
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/outcomes_test.py
+    COMMAND ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/outcomes_test.py
             $<TARGET_FILE:brokerscope>)
 set_tests_properties(conformance.outcomes conformance.outcomes.rules PROPERTIES
                      LABELS compat TIMEOUT 300)

@@ -62,18 +62,19 @@ class OutcomesTest(unittest.TestCase):
             "faults.0.when.nth=2",
         ):
             self.assertEqual(status(load("dup-lost-response", change)).text, table.CHANGED, change)
-            self.assertNotIn("confirmed", report("dup-lost-response", f"--set={change}"))
+            self.assertNotIn("Confirmed", report("dup-lost-response", f"--set={change}"))
 
     def test_the_report_and_the_listing_name_the_version_of_kafka(self) -> None:
         version = RESULTS["dup-lost-response"].version
-        confirmed = f"sent, stored and consumed records confirmed on Apache Kafka {version}\n"
+        confirmed = f"Confirmed on Apache Kafka {version} (sent, stored and consumed records).\n"
         self.assertIn(confirmed, report("dup-lost-response"))
         self.assertIn(confirmed, report("dup-lost-response", "--set=title=Other"))
         for other in ("--seed=2", "--until=20ms"):
-            self.assertNotIn("confirmed", report("dup-lost-response", other))
-        self.assertNotIn("confirmed", report("disk-bitrot"))
+            self.assertNotIn("Confirmed", report("dup-lost-response", other))
+        self.assertNotIn("Confirmed", report("disk-bitrot"))
         listing = subprocess.check_output([BROKERSCOPE, "list"], text=True)
-        self.assertRegex(listing, rf"dup-lost-response .*\n +variants: .*\n +{confirmed}")
+        listed = f"sent, stored and consumed records confirmed on Apache Kafka {version}\n"
+        self.assertRegex(listing, rf"dup-lost-response .*\n +variants: .*\n +{listed}")
 
     def test_an_unknown_word_is_not_playable(self) -> None:
         plan = load("dup-lost-response").plan

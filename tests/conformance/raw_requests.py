@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
+from typing import Any
 
 from rig import differences, releases
 from rig.clusters import Brokerscope, Cluster, ClusterError, Kafka, wait_until
@@ -136,6 +137,24 @@ def save(release: str, cases: Mapping[str, Case]) -> None:
     differences.save(RECORDED / release, {name: each[name] for each in own for name in each})
 
 
+def is_right_verdict(report: Mapping[str, Any], dropped: int) -> bool:
+    """A record with a reused sequence number is lost, and was told another record's offset."""
+    if dropped == 0:
+        return bool(report["verdict"] == "as-expected")
+    # Kafka allows some other losses, such as those with acks=0.
+    failing = {
+        row["name"]: sum(one["count"] for one in row["violations"] if not one["allowed"])
+        for row in report["checks"]
+        if not row["holds"]
+    }
+    return bool(
+        report["verdict"] == "not-as-expected"
+        and failing.pop("lost-acked", 0) == dropped
+        and failing.pop("inconsistent-offset", 0) <= dropped
+        and not failing
+    )
+
+
 def play_side(options: argparse.Namespace, is_kafka: bool, problems: list[str]) -> dict[str, Case]:
     """Starts one cluster for each set of broker settings that the chosen scripts need."""
     apis, cases = load_apis(options.jars), {}
@@ -151,7 +170,7 @@ def play_side(options: argparse.Namespace, is_kafka: bool, problems: list[str]) 
         with Brokerscope(options.brokerscope, settings, version=options.kafka) as simulated:
             cases |= play(simulated, apis, scripts, problems)
             report = simulated.ask({"end": True})[0]["report"]
-        if report["verdict"] != "as-expected":
+        if not is_right_verdict(report, sum(simulated.dropped_batches)):
             problems.append(f"the verdict of serve is {report['verdict']}:\n{json.dumps(report)}")
     return cases
 

@@ -1,17 +1,13 @@
 # `brokerscope crash-test` on real programs.
-if(NOT DEBIAN_PYTHON)
-    return()
-endif()
-
-set(services ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/services.py $<TARGET_FILE:brokerscope>)
+set(services ${python} -B ${CMAKE_CURRENT_SOURCE_DIR}/services.py $<TARGET_FILE:brokerscope>)
 function(crash_test name labels tests)
     add_test(NAME crash_test.${name}
-        COMMAND ${DEBIAN_PYTHON} -B -m pytest -q -p no:cacheprovider ${CMAKE_CURRENT_SOURCE_DIR}/${tests})
+        COMMAND ${python} -B -m pytest -q -p no:cacheprovider ${CMAKE_CURRENT_SOURCE_DIR}/${tests})
     set_tests_properties(crash_test.${name} PROPERTIES
         LABELS "${labels}" TIMEOUT 900 FIXTURES_REQUIRED clients
         ENVIRONMENT BROKERSCOPE_EXECUTABLE=$<TARGET_FILE:brokerscope>)
 endfunction()
-foreach(part results problems processes files exercises passes hooks shapes inputs storms causes)
+foreach(part results problems processes files exercises passes hooks shapes inputs storms causes secrets)
     crash_test(${part} "compat;waits" ${part}_test.py)
 endforeach()
 crash_test(examples.python "compat;waits" examples_test.py::test_python_outbox)

@@ -35,6 +35,13 @@ def test_a_duplicate_is_followed_through_both_of_its_fetches(project, orders):
     assert "sendOffsetsToTransaction" in failure["fix"]
 
 
+def test_a_commit_that_was_ignored_is_not_called_missing(project, orders):
+    words = [*orders, "--exactly-once", "cmd:cat out.txt"]
+    words += project.trial("kill-before", "OffsetCommit", nth=2)
+    failure = project.failure(*words, "--", "python3", "rereads.py")
+    assert "although its group had committed past it" in failure["explanation"]
+
+
 def test_a_broker_stays_down_only_if_the_others_can_take_over(project, orders):
     words = [*orders, *project.trial("broker-down", "Fetch"), "--at-least-once", "topic:invoices"]
     program = ["--env", "LOG_ERRORS=1", "--", "python3", "unchecked.py"]
@@ -69,7 +76,8 @@ def test_a_stall_is_explained_by_its_record_and_does_not_hide_a_loss(project, or
 def test_input_that_waits_for_a_stalled_service_is_not_lost(project, orders):
     words = [*orders, "--topic", "paid", "--topic", "invoices", "--patience", "1s"]
     words += ["--service", "pay=python3 stage.py orders paid", "--at-least-once", "topic:invoices"]
-    words += ["--run", "mkdir lock || sleep 1000; exec python3 stage.py paid invoices"]
+    # It joins late, so its group's first rebalance takes longer than the patience.
+    words += ["--run", "mkdir lock || sleep 1000; sleep 0.7; exec python3 stage.py paid invoices"]
     failure = project.failure(*words, *project.trial("kill-before", "SyncGroup"))
     assert (failure["stalled"], "lost" in str(failure["harm"])) == (True, False)
     assert " 0 lost" in project.run(project.executable, "explain", failure["recording"]).stdout

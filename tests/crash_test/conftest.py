@@ -4,6 +4,7 @@ import json
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -14,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 class Command:
     root = ROOT
     executable = os.environ["BROKERSCOPE_EXECUTABLE"]
-    python = ROOT / "build/tools/clients/python/bin/python"
+    python = Path(sys.executable)
     billing = (python, ROOT / "tests/crash_test/services/billing.py")
 
     def __init__(self, folder):

@@ -47,8 +47,11 @@ def test_the_autograder_scores_a_solution_a_skeleton_and_a_missing_file(command)
 def test_the_readme_solves_the_second_one(command):
     readme = (command.root / "README.md").read_text()
     lines = re.search(r"```text\n(\$ cp .*?)```", readme, re.S)[1].splitlines()
-    assert len(lines) <= 10
-    done = command.run("sh", "-c", "\n".join(one[2:] for one in lines if one.startswith("$ ")))
-    shown = [one for one in lines if not one.startswith("$ ")]
-    pattern = ".*".join(re.escape(one).replace("…", ".*") for one in shown)
+    typed = [one[2:] for one in lines if one.startswith("$ ")]
+    assert len(typed) <= 5
+    done = command.run("sh", "-c", "\n".join(typed))
+    # A real program's timing decides the steps, the paths and every number.
+    varies = re.compile(r"\$ |Ran | +([\d.]+ s |Files|Recording|Repeat)")
+    shown = [re.escape(one) for one in lines if one and not varies.match(one)]
+    pattern = ".*".join(re.sub(r"\d+", r"\\d+", one) for one in shown)
     assert re.search(pattern, done.stdout, re.S), done.stdout + done.stderr

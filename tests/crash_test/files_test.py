@@ -36,12 +36,24 @@ def test_an_interrupted_search_is_incomplete(command, start):
     assert ElementTree.parse(command.folder / "r.xml").find("testsuite").get("errors") == "1"
 
 
-def test_a_shared_state_file_gets_a_warning_and_a_backup(command, start):
+def test_a_shared_state_file_prevents_a_pass_and_gets_a_backup(command, start):
     (command.folder / "state.db").write_text("real data")
     program = ["sh", "-c", 'echo trial >"$0"; exec python3 "$1"', "state.db", "send.py"]
-    errors = command.run(*start, "--only", "trial.json", "--", *program).stderr
-    assert re.findall(r"warning: .*/(.*) has changed", errors) == ["state.db"]
+    done = command.run(*start, "--budget", "1s", "--", *program)
+    errors = done.stderr
+    assert (done.returncode, done.stdout.splitlines()[-1]) == (1, "verdict: inconclusive")
+    assert re.findall(r".*/(.*) has changed", errors) == ["state.db"]
     assert Path(re.search("earlier contents are in (.*)", errors)[1]).read_text() == "real data"
+
+
+def test_each_trial_has_its_own_copy_of_a_small_subfolder(command, start):
+    state = command.folder / "data/state/seen"
+    state.parent.mkdir(parents=True)
+    state.write_text("real data")
+    script = "grep -q real data/state/seen && echo >>data/state/seen && exec python3 send.py"
+    done = command.run(*start, "--run", script)
+    assert done.stdout.endswith("verdict: passed\n"), done.stderr
+    assert state.read_text() == "real data"
 
 
 def test_a_trial_that_does_not_fit_is_reported_and_replaces_nothing(command, start):

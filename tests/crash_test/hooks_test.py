@@ -97,7 +97,7 @@ def test_pytest_runs_a_test_file_and_its_failure_repeats_anywhere(project, monke
         ("exactly-once: 'topic:a#id'", "a JSON pointer such as"),
         ("cwd: nowhere", "no such folder"),
         ("port: 9092\njobs: 2", "cannot share --port"),
-        ("junit: a.yaml", "would overwrite"),
+        ("junit: a.yaml", "is not a JUnit report"),
     ],
 )
 def test_a_mistake_in_a_test_file_is_named(command, line, message):

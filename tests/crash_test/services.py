@@ -7,7 +7,6 @@ within a minute.
 
 import argparse
 import json
-import os
 import subprocess
 import sys
 import tempfile
@@ -41,8 +40,7 @@ def install(kind, manifest, folder):
 
 
 def python():
-    folder = install("python", "tests/clients/requirements.txt", "clients/python")
-    return [folder / "bin/python", SERVICES / "billing.py"]
+    return [sys.executable, SERVICES / "billing.py"]
 
 
 def node():
@@ -67,13 +65,8 @@ def spring():
 
 
 def go():
-    sys.path.insert(0, str(ROOT / "tests/conformance"))
-    from programs.go_suites import go_command
-
     program = TOOLS / "billing-go"
-    environment = {key: value for key, value in os.environ.items() if key != "GOROOT"}
-    build = [go_command(), "build", "-o", program, "."]
-    subprocess.run(build, cwd=SERVICES / "go", env=environment, check=True)
+    subprocess.run(["go", "build", "-o", program, "."], cwd=SERVICES / "go", check=True)
     return [program]
 
 

@@ -94,6 +94,15 @@ void expect_shown_lines(const Example& example, const Output& output) {
     }
 }
 
+/// A newcomer's first pages must not look simpler than the product.
+void expect_nothing_omitted(const Example& example, const Output& output) {
+    const auto is_shown = [](const std::string& line) {
+        return !line.empty() && !line.starts_with("sweep: ");  // its progress
+    };
+    EXPECT_EQ(std::ranges::count_if(output.lines, is_shown), std::ssize(example.lines))
+        << example.place << ": " << output.text;
+}
+
 TEST(Docs, every_example_prints_what_the_page_shows) {
     const TemporaryFolder installation;
     const std::string prefix = fs::canonical(installation.path()).string();
@@ -112,7 +121,10 @@ TEST(Docs, every_example_prints_what_the_page_shows) {
         const TemporaryFolder folder;
         for (const Example& example : examples_of(page)) {
             ++examples;
-            expect_shown_lines(example, run_installed(prefix, example.command, folder.path()));
+            const Output output = run_installed(prefix, example.command, folder.path());
+            expect_shown_lines(example, output);
+            if (example.place.starts_with("README") || example.place.starts_with("tutorial"))
+                expect_nothing_omitted(example, output);
         }
     }
     EXPECT_GE(examples, 80U);

@@ -1,6 +1,7 @@
 # Properties of the explanations of random runs: 12 always, 400 with `ctest -L sweep`.
 brokerscope_test(explanations
-    SOURCES cases_test.cpp kafka_view_test.cpp properties_test.cpp remedies_test.cpp
+    SOURCES cases_test.cpp kafka_view_test.cpp large_incidents_test.cpp plain_answers_test.cpp
+            properties_test.cpp remedies_test.cpp
     DEPENDS sim/explain sim/search/generate sim/session
     LIBRARIES fmt::fmt)
 add_dependencies(test_explanations brokerscope)

@@ -98,7 +98,7 @@ TEST(ExplainedCases, startup_time_is_no_cost_but_waiting_for_replicas_is) {
         const auto told = explained_as_json("dup-lost-response --check dup-log" + more);
         const auto& same = told.at("tried").at(0).at("costs").at(0);
         EXPECT_NEAR(same["after"].get<double>(), same["before"].get<double>(), 0.1e6);
-        EXPECT_EQ(told["fix"], "set enable.idempotence=true on shop.");
+        EXPECT_EQ(told["fix"], "Set enable.idempotence=true on shop.");
     }
     const auto cost =
         explained_as_json("shop.yaml --variant slow-followers")["tried"][0]["costs"][0];

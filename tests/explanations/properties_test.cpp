@@ -67,6 +67,7 @@ public:
 
     /// Everything but the sentences.
     static json data(json told) {
+        if (told.contains("answer")) told["answer"] = json(told["answer"]["steps"]);
         if (told.is_object())
             for (const char* key : {"headline", "summary", "text", "account", "cause", "fix",
                                     "label", "note", "description"})
@@ -142,19 +143,15 @@ private:
 
     void text_agrees_with_json() const {
         const Output brief = among_samples("explain " + path_);
-        EXPECT_LE(
-            std::ranges::count_if(
-                brief.lines, [](const std::string& line) { return !line.starts_with("Also:"); }),
-            20)
-            << brief.text;
-        for (const char* key : {"headline", "cause", "fix"})
-            EXPECT_THAT(on_one_line(brief.text),
-                        testing::HasSubstr(told_.value(key, "").substr(0, 150)));
-        const std::regex step(R"(  #(\d+)$)");
-        for (const std::string& line : brief.lines)
-            if (std::smatch event; std::regex_search(line, event, step)) {
-                EXPECT_THAT(told_.at("story").dump(), testing::HasSubstr("[" + event.str(1) + "]"));
-            }
+        const json& answer = told_.at("answer");
+        for (const char* key : {"headline", "cause", "advice"})
+            EXPECT_THAT(on_one_line(brief.text), testing::HasSubstr(answer.value(key, "")));
+        EXPECT_LE(answer.at("steps").size(), 5U);
+        for (const json& step : answer.at("steps")) {
+            EXPECT_THAT(on_one_line(brief.text), testing::HasSubstr(step.value("text", "")));
+            EXPECT_THAT(told_.at("story").dump(),
+                        testing::HasSubstr("[" + step.at("event").dump() + "]"));
+        }
     }
 
     std::string path_;

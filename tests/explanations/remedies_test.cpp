@@ -1,6 +1,7 @@
 // `explain` loses no fix: every change that it can propose gives a valid scenario.
 
 #include "sim/explain/remedy/fixes.h"
+#include "sim/explain/rerun/delivery.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/write/writer.h"
 #include "sim/search/generate/ordinary_scenario.h"
@@ -37,6 +38,22 @@ void expect_valid_changes(const sim::scenario::Scenario& scenario) {
         }
 }
 
+TEST(Remedies, an_aborted_record_that_is_no_longer_repeated_is_no_lost_delivery) {
+    using enum sim::RecordEnd;
+    const auto report_with = [](sim::RecordEnd end) {
+        sim::Report report;
+        sim::AccountEntry& entry = report.account.emplace_back();
+        entry.total = entry.ends.at(std::to_underlying(end)).count = 1;
+        return report;
+    };
+    const auto is_no_less = [&](sim::RecordEnd before, sim::RecordEnd after) {
+        return sim::cause::delivers_no_less({}, report_with(before), report_with(after));
+    };
+    EXPECT_TRUE(is_no_less(repeated, done_but_aborted));
+    EXPECT_FALSE(is_no_less(once, done_but_aborted));
+    EXPECT_FALSE(is_no_less(repeated, unprocessed));
+}
+
 TEST(Remedies, each_change_gives_a_valid_scenario) {
     for (const char* folder : {"scenarios", "tests/inputs/files/explain"})
         for (const auto& file : std::filesystem::recursive_directory_iterator(source_path(folder)))
@@ -54,25 +71,28 @@ std::string fix_for(const std::string& arguments) {
 }
 
 TEST(Remedies, reach_into_short_forms_and_apply_client_by_client) {
-    EXPECT_EQ(fix_for("eight-threads.yaml"), "set process.threads.by=key on billing.");
+    EXPECT_THAT(
+        fix_for("eight-threads.yaml"),
+        testing::StartsWith("Give each key to one worker of billing. Such harm is still possible"));
     EXPECT_THAT(fix_for("crash-behind-a-processor.yaml"),
-                HasSubstr("inbox: insert-first} on billing."));
+                HasSubstr("Make billing store each record's ID"));
 }
 
 TEST(Remedies, include_what_the_application_did_wrong) {
-    EXPECT_THAT(fix_for("queue-survives-rebalance.yaml"), HasSubstr("process.hands.over=false"));
-    EXPECT_THAT(fix_for("commit-without-epoch.yaml"), HasSubstr("process.commit.epoch=true"));
-    EXPECT_THAT(fix_for("no-key-no-order.yaml"), HasSubstr("send.0.key="));
+    EXPECT_THAT(fix_for("queue-survives-rebalance.yaml"),
+                HasSubstr("finish its records before it polls"));
+    EXPECT_THAT(fix_for("commit-without-epoch.yaml"), HasSubstr("commit the leader epoch"));
+    EXPECT_THAT(fix_for("no-key-no-order.yaml"), HasSubstr("Give the records of app a key"));
 }
 
 TEST(Remedies, a_missed_count_gets_an_example_and_keeps_the_repeats_that_it_expects) {
     const auto told = explained_as_json("expired-before-restart.yaml");
     EXPECT_THAT(told.value("cause", ""), HasSubstr("Retention deleted"));
-    EXPECT_EQ(told["fix"], "set retention.ms=604800000 on topic prices.");
+    EXPECT_EQ(told["fix"], "Set retention.ms=604800000 on topic prices.");
 }
 
 TEST(Remedies, a_missing_kafka_fix_is_an_upgrade) {
-    EXPECT_THAT(fix_for("repl-join-isr-early"), HasSubstr("upgrade to Kafka 2.0.1 (KAFKA-7128)"));
+    EXPECT_THAT(fix_for("repl-join-isr-early"), HasSubstr("Upgrade to Kafka 2.0.1 (KAFKA-7128)"));
 }
 
 }  // namespace

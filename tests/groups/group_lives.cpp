@@ -41,7 +41,7 @@ bool play(Storyteller life, std::uint64_t seed) {
     }
     sim::Run run(*scenario, {.store_trace = false});
     run.finish();
-    std::string wrong = run.boot_error();
+    std::string wrong = run.error();
     if (wrong.empty()) wrong = wrong_in(run.report());
     if (!wrong.empty()) fmt::print("seed {}: {}\n", seed, wrong);
     return wrong.empty();

@@ -28,7 +28,7 @@ TEST_F(AuditCommand, a_finding_replays_and_its_fix_passes_the_gate) {
 
     const Output replay = run("run out/loss-one-broker.yaml");
     EXPECT_EQ(replay.exit, 1);
-    EXPECT_THAT(replay.text, HasSubstr("NO  lost-acked"));
+    EXPECT_THAT(replay.text, HasSubstr("but the scenario expects lost-acked: 0"));
     EXPECT_THAT(failed.text + read("out/* page.html"), Not(HasSubstr("hunter2")));
     EXPECT_THAT(read("page.html"), HasSubstr("&lt;b&gt;.properties"));
 

@@ -32,6 +32,12 @@ expect: {acked: 1}
         std::ofstream(folder_.path() + "/" + name, std::ios::binary) << content;
     }
     std::string read(const std::string& name) const { return shell("cat " + name).text; }
+    /// Lets a command write the file `old`, and returns its contents.
+    std::string write_old(const std::string& arguments) const {
+        shell("rm -f old; brokerscope " + arguments);
+        EXPECT_NE(read("old"), "") << arguments;
+        return read("old");
+    }
     std::string temporary_files() const { return shell("find . -name '*.part'").text; }
 
 private:

@@ -58,7 +58,7 @@ TEST_F(BrokerDefaults, are_rejected_where_a_topic_cannot_have_them) {
     EXPECT_THAT(few.text, Not(HasSubstr("topic c")));
     const Output many = run(R"(run s.yaml --set 'cluster.config."num.partitions"=10001')");
     EXPECT_EQ(many.exit, 2);
-    EXPECT_THAT(many.text, HasSubstr("num.partitions=10001 from the brokers"));
+    EXPECT_THAT(many.text, HasSubstr("num.partitions: 10001 exceeds the limit of 10000"));
 }
 
 TEST_F(BrokerDefaults, can_give_a_topic_more_partitions_than_one_request_creates) {

@@ -39,11 +39,12 @@ TEST_F(EarnedPass, AVariantCanSetAPartOfItsOwnExpectation) {
 }
 
 TEST_F(EarnedPass, AnInboxThatExpiresIsNoGuarantee) {
-    EXPECT_THAT(run("run a.yaml --set 'expect={dup-effect: 0}' --set 'clients.billing={consumer: "
-                    "{group.id: g}, subscribe: orders, process: {sink: {sqlite: p, inbox: "
-                    "insert-first, ttl: 1s}}}'")
-                    .text,
-                HasSubstr("not guaranteed, because inbox entries expire"));
+    EXPECT_THAT(
+        run("run -v a.yaml --set 'expect={dup-effect: 0}' --set 'clients.billing={consumer: "
+            "{group.id: g}, subscribe: orders, process: {sink: {sqlite: p, inbox: "
+            "insert-first, ttl: 1s}}}'")
+            .text,
+        HasSubstr("not guaranteed, because inbox entries expire"));
 }
 
 TEST_F(EarnedPass, ALossThatAnEarlierFaultOverrulesIsVacuous) {
@@ -70,13 +71,13 @@ clients:
     consumer: {group.id: billing, auto.offset.reset: earliest}
     subscribe: orders
     process: {effect: charge, commit: auto, fails: [{record: shop/3}]}
-expect: {}
+expect: {guarantee: none}
 faults:
   - {at: 10s, do: {shutdown: billing}}
 )";
     for (const char* then : {"", "  - {when: {offsets.committed: {}}, do: {crash: billing}}"}) {
         write("c.yaml", closes + then);
-        const Output output = run("run c.yaml");
+        const Output output = run("run -v c.yaml");
         EXPECT_EQ(output.exit, 0) << output.text;
         EXPECT_THAT(output.text, HasSubstr("auto-commits an unprocessed record"));
     }
@@ -95,19 +96,19 @@ clients:
     process: {effect: charge, commit: auto, fails: [{record: shop/3, until: 2s}],
               on.error: {dead-letter: repairs}}
 faults: [{at: 2s, do: {crash: billing}, for: 1s}]
-expect: {}
+expect: {guarantee: none, order-key: ">= 0"}
 )");
     for (const std::string change : {"", "--set 'faults=[]' --set expect.order-key=0"}) {
-        const Output output = run("run d.yaml " + change);
+        const Output output = run("run -v d.yaml " + change);
         EXPECT_EQ(output.exit, 0) << output.text;
-        EXPECT_THAT(output.text, testing::ContainsRegex(
-                                     "order-key[^\n]*not guaranteed, because failed records"));
+        EXPECT_THAT(output.text,
+                    testing::ContainsRegex("failed records go to a dead-letter topic"));
     }
 }
 
 TEST_F(EarnedPass, ACommitMayBeLowerThanOneThatTimedOut) {
     const Output output =
-        run("run " + source_path("tests/inputs/files/timed-out-commit-is-stored.yaml"));
+        run("run -v " + source_path("tests/inputs/files/timed-out-commit-is-stored.yaml"));
     EXPECT_EQ(output.exit, 0) << output.text;
     EXPECT_THAT(output.text, HasSubstr("a commit that failed but was stored"));
 }
@@ -128,11 +129,12 @@ expect: {ghost-effect: 0, acked: 3}
 }
 
 TEST_F(EarnedPass, EachWitnessHasItsOwnReasonAndPartition) {
-    const std::string samples = "run " + source_path("tests/inputs/files/explain/");
+    const std::string samples = "run -v " + source_path("tests/inputs/files/explain/");
     EXPECT_THAT(run(samples + "losses-for-two-reasons.yaml").text,
                 testing::ContainsRegex("shop/[0-9]+ +#[0-9]+ +.[0-9]+ of this kind: acks=0"));
-    EXPECT_THAT(run(samples + "inputs-in-two-partitions.yaml").text,
-                testing::ContainsRegex("at offset [0-9]+ and [a-z]+/[0-9] at offset"));
+    EXPECT_THAT(
+        run(samples + "inputs-in-two-partitions.yaml --set 'expect.order-key={pipeline: 0}'").text,
+        testing::ContainsRegex("at offset [0-9]+ and [a-z]+/[0-9] at offset"));
 }
 
 TEST_F(EarnedPass, ARunEndsWhenItsWorkIsDone) {
@@ -156,7 +158,10 @@ TEST_F(EarnedPass, AnInterruptedSweepIsIncomplete) {
         "brokerscope sweep a.yaml --seeds 1..100000000 --jobs 1 --out part --junit part.xml & "
         "while kill -0 $! && [ ! -s part ]; do sleep 0.1; done; kill $!; wait");
     EXPECT_THAT(read("part.xml"), HasSubstr("<failure type=\"incomplete\""));
-    EXPECT_THAT(run("merge part").text, HasSubstr("part: the sweep is unfinished"));
+    const Output merged = run("merge part");
+    EXPECT_EQ(merged.exit, 1);
+    EXPECT_THAT(merged.text, HasSubstr("a.yaml: the sweep is unfinished"));
+    EXPECT_THAT(merged.text, HasSubstr("verdict: incomplete"));
 }
 
 TEST_F(EarnedPass, ASweepIsNotResumedAgainstAChangedVariant) {

@@ -73,7 +73,11 @@ TEST(SqliteExport, a_write_error_is_reported_and_leaves_no_partial_file) {
     for (const std::string records : {"10", "20000"}) {
         SCOPED_TRACE(records);
         const TemporaryFolder folder;
-        std::ofstream(folder.path() + "/run.db") << "old";
+        const std::string before =
+            run_shell("'" + build_path("bin/brokerscope") +
+                          "' export dup-lost-response --to sqlite --out run.db; cksum run.db",
+                      folder.path())
+                .text;
         const Output output = run_shell(
             "(ulimit -f 32; TMPDIR=. '" + build_path("bin/brokerscope") + "' export '" +
                 input_file("many-records.yaml") + "' --set clients.shop.send.count=" + records +
@@ -81,7 +85,7 @@ TEST(SqliteExport, a_write_error_is_reported_and_leaves_no_partial_file) {
             folder.path());
         EXPECT_EQ(output.exit, 1);
         EXPECT_THAT(output.text, testing::HasSubstr("cannot build the SQLite database in ."));
-        EXPECT_EQ(run_shell("ls -A; cat run.db", folder.path()).text, "run.db\nold");
+        EXPECT_EQ(run_shell("ls -A; cksum run.db", folder.path()).text, "run.db\n" + before);
     }
 }
 

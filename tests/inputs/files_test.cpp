@@ -10,6 +10,10 @@ using testing::HasSubstr;
 using testing::Not;
 using testing::StartsWith;
 
+auto keeps_an_input() {
+    return testing::AnyOf(HasSubstr("would overwrite the input"), HasSubstr("exists, and is not"));
+}
+
 class OutputFiles : public CommandFolder {
 protected:
     /// Sends `signal` to a command that runs for minutes. The scenario arrives through a FIFO, so
@@ -40,8 +44,7 @@ TEST_F(OutputFiles, never_overwrite_an_input) {
           "serve a.yaml --for 1ms --trace a.yaml", "serve a.yaml --for 1ms --ready-file soft"}) {
         const Output output = shell("BROKERSCOPE_SCENARIOS=library brokerscope " + arguments);
         EXPECT_EQ(output.exit, 2) << arguments;
-        EXPECT_THAT(output.lines, testing::ElementsAre(HasSubstr("would overwrite the input")))
-            << arguments;
+        EXPECT_THAT(output.lines, testing::ElementsAre(keeps_an_input())) << arguments;
     }
     EXPECT_EQ(shell(checksums).text, before);
 }
@@ -61,17 +64,16 @@ TEST_F(OutputFiles, never_overwrite_an_included_file_or_a_tested_program) {
           "crash-test a.yaml --junit send.py --only send.py -- true"}) {
         const Output output = run(arguments);
         EXPECT_EQ(output.exit, 2) << arguments;
-        EXPECT_THAT(output.text, HasSubstr("would overwrite the input")) << arguments;
+        EXPECT_THAT(output.text, keeps_an_input()) << arguments;
     }
     EXPECT_EQ(shell("cksum *").text, before);
 }
 
 TEST_F(OutputFiles, a_derived_name_does_not_overwrite_an_input_either) {
-    const Output output = shell(
-        "cp a.yaml x.1-of-2; PMI_RANK=0 PMI_SIZE=2 brokerscope sweep ./x.1-of-2 --seeds 1 --junit "
-        "x");
-    EXPECT_EQ(output.exit, 1);
-    EXPECT_THAT(output.text, HasSubstr("it is an input of this command"));
+    const Output output =
+        shell("cp a.yaml x.1-of-2; PMI_RANK=0 PMI_SIZE=2 brokerscope sweep ./x.1-of-2 --junit x");
+    EXPECT_EQ(output.exit, 2);
+    EXPECT_THAT(output.text, keeps_an_input());
     EXPECT_EQ(read("x.1-of-2"), small_scenario);
 }
 
@@ -88,7 +90,6 @@ TEST_F(OutputFiles, two_outputs_cannot_share_a_file) {
 }
 
 TEST_F(OutputFiles, an_interrupted_export_keeps_the_old_file) {
-    write("old", "good");
     for (const auto& [format, signal] : {std::pair<std::string, std::string>{"pcap", "INT"},
                                          {"pcap", "HUP"},
                                          {"sqlite", "TERM"},
@@ -96,22 +97,23 @@ TEST_F(OutputFiles, an_interrupted_export_keeps_the_old_file) {
                                          {"html", "HUP"},
                                          {"svg", "TERM"},
                                          {"dot --record shop/1", "INT"}}) {
+        const std::string old = write_old("export a.yaml --out old --to " + format);
         const Output output = interrupt("export slow.yaml -q --out old --to " + format, signal);
         EXPECT_EQ(output.exit, 130) << format;
         EXPECT_EQ(output.text, "brokerscope: interrupted\n") << format;
-        EXPECT_EQ(read("old"), "good") << format;
+        EXPECT_EQ(read("old"), old) << format;
         EXPECT_EQ(temporary_files(), "") << format;
     }
 }
 
 TEST_F(OutputFiles, a_partial_result_is_saved_only_to_a_new_file) {
-    write("old", "good");
-    for (const char* arguments : {"run slow.yaml --trace old", "sweep slow.yaml --junit old",
-                                  "shrink slow.yaml --out old"}) {
-        const Output output = interrupt(arguments, "HUP");
+    for (const std::string arguments :
+         {"run --trace old", "sweep --junit old", "shrink --out old"}) {
+        const std::string old = write_old(arguments + " dup-lost-response");
+        const Output output = interrupt(arguments + " slow.yaml", "HUP");
         EXPECT_EQ(output.exit, 130) << arguments;
         EXPECT_THAT(output.text, EndsWith("brokerscope: interrupted\n"));
-        EXPECT_EQ(read("old"), "good") << arguments;
+        EXPECT_EQ(read("old"), old) << arguments;
     }
     EXPECT_EQ(interrupt("run slow.yaml --trace new", "HUP").exit, 130);
     EXPECT_THAT(read("new"), StartsWith("brktrace"));
@@ -125,13 +127,13 @@ TEST_F(OutputFiles, nohup_still_works) {
 }
 
 TEST_F(OutputFiles, a_full_disk_keeps_the_old_file) {
-    write("old", "good");
     for (const std::string arguments :
          {"shrink dup-lost-response --out old", "sweep a.yaml --seeds 1 --junit old"}) {
+        const std::string old = write_old(arguments);
         const Output output = shell("ulimit -f 0; brokerscope " + arguments);
         EXPECT_EQ(output.exit, 1) << output.text;
         EXPECT_THAT(output.text, HasSubstr("old: cannot write: "));
-        EXPECT_EQ(read("old"), "good") << arguments;
+        EXPECT_EQ(read("old"), old) << arguments;
         EXPECT_EQ(temporary_files(), "");
     }
     EXPECT_EQ(shell("ulimit -f 1; brokerscope disk dup-lost-response --node broker-1 --at 1s "
@@ -166,7 +168,7 @@ TEST_F(OutputFiles, links_fifos_and_permissions_survive) {
 }
 
 TEST_F(OutputFiles, a_truncated_trace_gives_no_conclusion) {
-    write("old", "good");
+    write("old", "");
     write("cut-off.trace", read(input_file("cut-off.trace")));
     for (const std::string arguments :
          {"explain", "explain --json", "replay", "export --to jsonl", "export --out old --to pcap",
@@ -176,13 +178,13 @@ TEST_F(OutputFiles, a_truncated_trace_gives_no_conclusion) {
         EXPECT_EQ(output.exit, 1) << arguments;
         EXPECT_THAT(output.lines, testing::ElementsAre(HasSubstr("damaged at byte"))) << arguments;
     }
-    EXPECT_EQ(read("old"), "good");
+    EXPECT_EQ(read("old"), "");
     EXPECT_EQ(run("trace cut-off.trace").exit, 1);
     EXPECT_EQ(run("trace cut-off.trace --record shop/999").exit, 1);
 }
 
 TEST_F(OutputFiles, explain_warns_of_a_run_that_was_stopped_early) {
-    ASSERT_EQ(run("run dup-lost-response -q --until 100ms --trace early.trace").exit, 0);
+    ASSERT_EQ(run("run dup-lost-response -q --until 100ms --trace early.trace").exit, 1);
     EXPECT_THAT(run("explain early.trace").text, HasSubstr("was stopped early"));
     EXPECT_THAT(run("explain a.yaml").text, Not(HasSubstr("was stopped early")));
 }

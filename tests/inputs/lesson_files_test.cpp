@@ -104,7 +104,8 @@ TEST_F(LessonFiles, marks_flags_the_answers_to_a_lesson_that_it_does_not_have) {
     write("a.json", R"({"version": 1, "lessons": {"other": {"finished": false, "step": 0,
                         "steps": [{"told": true, "chosen": [0], "right": true}]}}})");
     EXPECT_THAT(run("lesson marks a.json").text,
-                testing::AllOf(HasSubstr(" 1 of "), HasSubstr("count unchecked")));
+                testing::AllOf(HasSubstr(" 1 of "), HasSubstr("give --course to check: other"),
+                               HasSubstr("could not be checked: 1")));
     EXPECT_THAT(run("lesson marks --track class a.json").text, HasSubstr(" 0 of 20 "));
 }
 
@@ -134,6 +135,8 @@ TEST_F(LessonFiles, marks_lists_missing_and_unknown_students_of_any_roster) {
              {"sep=;\nID;First Name;Last Name;SIS User ID\n1;Ada;L;007\n2;Bob;B;s2\n", "Bob B"},
              {"姓名\t学号\n阿达\t００７\n鲍勃\ts2", "鲍勃"},
              {"\xD1\xA7\xBA\xC5\n007\ns2\n", "s2"},
+             {"Class list, term 2\n\nName;ID\nAda;7\nBob;s2\n", "Bob"},
+             {"Course ID,CS-101\nStudent,\nName,ID\nPoints possible,\nBob,s2\nAda,7\n", "Bob"},
              {"s2\n007\n", "s2"}}) {
         write("roster.csv", roster);
         const Output marks = run("lesson marks --roster roster.csv a.json c.json");
@@ -156,6 +159,20 @@ TEST_F(LessonFiles, a_lesson_whose_run_misses_its_expectation_is_rejected) {
     EXPECT_EQ(tested.exit, 1);
     EXPECT_THAT(tested.text, HasSubstr("failed expected >= 1, found 0"));
     EXPECT_THAT(tested.text, HasSubstr("affected nothing"));
+}
+
+TEST_F(LessonFiles, marks_counts_nothing_that_a_file_only_claims) {
+    EXPECT_THAT(run("lesson marks --csv " + input_file("edited-answers.json")).text,
+                HasSubstr("\nStudent,1,0,0,0,0,"));
+    const std::string lessons = R"(, "lessons": {
+        "gone": {"steps": [{"told": true, "chosen": [0], "right": true}]},
+        "why-a-queue": {"steps": [{"attempts": 1, "reached": true}]}}})";
+    write("old.json", R"({"version": 1)" + lessons);
+    write("new.json", R"({"version": 2)" + lessons);
+    const Output marks = run("lesson marks --csv old.json new.json");
+    EXPECT_THAT(marks.text, HasSubstr("\nold,0,1,1,0,1,"));
+    EXPECT_THAT(marks.text, testing::EndsWith(",2\n")) << "the column unchecked";
+    EXPECT_THAT(marks.text, HasSubstr("\nnew,0,0,0,0,0,"));
 }
 
 TEST_F(LessonFiles, marks_reads_a_file_from_the_first_release) {
@@ -195,7 +212,7 @@ TEST_F(LessonFiles, paths_that_are_not_utf8_give_valid_pages_and_json) {
         EXPECT_EQ(output.exit, exit) << output.text;
         EXPECT_THAT(output.text, Not(HasSubstr("\xe9")));
     }
-    EXPECT_TRUE(read("caf\xe9/mine.html").contains("--lesson 'caf\\\\xe9.yaml'"));
+    EXPECT_TRUE(read("caf\xe9/mine.html").contains("--lesson 'caf\\xe9.yaml'"));
 }
 
 TEST_F(LessonFiles, no_output_overwrites_the_lesson_file) {
@@ -206,7 +223,7 @@ TEST_F(LessonFiles, no_output_overwrites_the_lesson_file) {
     for (const std::string command : {"site . mine.yaml", "show --handout mine.yaml"}) {
         const Output output = run("lesson " + command);
         EXPECT_EQ(output.exit, 2) << command;
-        EXPECT_THAT(output.text, HasSubstr("it is an input of this command"));
+        EXPECT_THAT(output.text, HasSubstr("exists, and is not"));
         EXPECT_TRUE(read("mine.yaml") == lesson) << command;
     }
     EXPECT_FALSE(std::filesystem::exists(path("index.html"))) << "it would link to a missing page";

@@ -12,7 +12,6 @@ protected:
     void SetUp() override {
         if (shell("ldd \"$(command -v brokerscope)\" | grep -q mimalloc").exit != 0)
             GTEST_SKIP() << "sanitizers cannot run under ulimit -v";
-        write("old", "good");
         write("large.yaml", R"(scenario: large
 title: One gigabyte of records
 cluster: {brokers: 1, topics: {orders: {partitions: 1}}}
@@ -22,19 +21,22 @@ expect: {}
     }
 
     void expect_out_of_memory(const std::string& arguments) const {
+        const std::string old = read("old");
         const Output output = shell("ulimit -v 200000; brokerscope -q " + arguments);
         EXPECT_EQ(output.exit, 2) << arguments << ": " << output.text;
         EXPECT_THAT(output.text, HasSubstr("brokerscope: out of memory")) << arguments;
-        EXPECT_EQ(read("old"), "good") << arguments;
+        EXPECT_EQ(read("old"), old) << arguments;
         EXPECT_EQ(temporary_files(), "") << arguments;
     }
 };
 
 TEST_F(ResourceLimits, too_little_memory_exits_with_2_and_keeps_the_old_file) {
-    for (const char* arguments :
-         {"run large.yaml --trace old", "explain large.yaml",
-          "export large.yaml --to sqlite --out old", "export large.yaml --to pcap --out old"})
-        expect_out_of_memory(arguments);
+    for (const std::string arguments :
+         {"run --trace old", "export --to sqlite --out old", "export --to pcap --out old"}) {
+        write_old(arguments + " a.yaml");
+        expect_out_of_memory(arguments + " large.yaml");
+    }
+    expect_out_of_memory("explain large.yaml");
 }
 
 TEST_F(ResourceLimits, a_c_library_without_memory_is_no_different) {
@@ -52,7 +54,9 @@ expect: {}
 }
 
 TEST_F(ResourceLimits, a_worker_without_memory_is_not_a_failed_seed) {
+    write_old("shrink dup-lost-response --out old");
     expect_out_of_memory("shrink large.yaml --out old");
+    write_old("sweep a.yaml --seeds 1 --junit old");
     expect_out_of_memory("sweep large.yaml --seeds 1..2 --jobs 1 --junit old --out result");
     EXPECT_THAT(read("result"), HasSubstr("\"runs\": 0"));
 }

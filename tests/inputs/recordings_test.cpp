@@ -20,8 +20,8 @@ protected:
     void expect_of_every_reader(const std::string& file, int exit, const std::string& text) const {
         for (const std::string command :
              {"replay ", "-q --json replay ", "explain ", "trace ", "export --to jsonl ",
-              "export --to svg ", "export --to html ", "export --out o --to pcap ",
-              "export --out o --to sqlite "}) {
+              "export --to svg ", "export --to html ", "export --out o.pcap --to pcap ",
+              "export --out o.db --to sqlite "}) {
             const Output output = run(command + file + " >/dev/null");
             EXPECT_EQ(output.exit, exit) << command << output.text;
             EXPECT_THAT(output.text, HasSubstr(text)) << command;
@@ -47,11 +47,11 @@ TEST_F(Recordings, the_journal_of_a_killed_server_says_that_it_is_incomplete) {
 }
 
 TEST_F(Recordings, a_server_that_does_not_start_changes_no_file) {
-    write("old.trace", "old");
-    for (const std::string file : {"old.trace", "new.trace"})
+    const std::string old = write_old("run a.yaml --trace old");
+    for (const std::string file : {"old", "new.trace"})
         EXPECT_EQ(run("serve --ready-file missing/ready --trace " + file).exit, 1);
-    EXPECT_EQ(read("old.trace"), "old");
-    EXPECT_THAT(shell("ls").lines, testing::ElementsAre("a.yaml", "old.trace"));
+    EXPECT_EQ(read("old"), old);
+    EXPECT_THAT(shell("ls").lines, testing::ElementsAre("a.yaml", "old"));
 }
 
 TEST_F(Recordings, only_a_complete_recording_replaces_an_earlier_one) {

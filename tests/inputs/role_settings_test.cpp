@@ -21,7 +21,7 @@ clients:
     producer: {retries: 0, enable.idempotence: false}
     send: {topic: orders, count: 1, start: 5s}
 faults: [{at: 0s, do: {shutdown: broker-2}, for: 8s}]
-expect: {acked: 0}
+expect: {acked: 0, failed: 1}
 )");
         return run("run isr.yaml");
     }
@@ -49,13 +49,13 @@ TEST_F(RoleSettings, min_isr_comes_from_the_controller_since_kafka_4_1) {
 
 TEST_F(RoleSettings, a_value_without_effect_guarantees_nothing) {
     const auto report_with = [&](const std::string& role) {
-        return run("run a.yaml --set expect.lost-acked=0 --set 'cluster={topics: {orders: "
+        return run("run -v a.yaml --set expect.lost-acked=0 --set 'cluster={topics: {orders: "
                    "{replication.factor: 3}}, " +
                    role + ".config: {min.insync.replicas: 2}}'")
             .text;
     };
-    EXPECT_THAT(report_with("broker"), HasSubstr("not guaranteed"));
-    EXPECT_THAT(report_with("controller"), Not(HasSubstr("not guaranteed")));
+    EXPECT_THAT(report_with("broker"), HasSubstr("expected 0; held in this run; not guaranteed"));
+    EXPECT_THAT(report_with("controller"), HasSubstr("expected 0\n"));
 }
 
 TEST_F(RoleSettings, only_an_automatic_topic_gets_the_defaults_of_the_brokers) {
@@ -76,8 +76,8 @@ expect: {acked: 1}
 
 TEST_F(RoleSettings, an_explicit_replication_factor_is_not_lowered) {
     const std::string file = input_file("transactions-on-one-broker.yaml") + " --set duration=10s";
-    for (const Output& output : {run("run " + file + " --trace a.trace"),
-                                 shell("brokerscope show " + file + " | brokerscope run -")}) {
+    for (const Output& output : {run("run -v " + file + " --trace a.trace"),
+                                 shell("brokerscope show " + file + " | brokerscope run -v -")}) {
         EXPECT_EQ(output.exit, 1) << output.text;
         EXPECT_THAT(output.text, HasSubstr("Kafka cannot create __transaction_state"));
         EXPECT_THAT(output.text, HasSubstr("acknowledged 0"));
@@ -89,8 +89,8 @@ TEST_F(RoleSettings, an_explicit_replication_factor_is_not_lowered) {
 }
 
 TEST_F(RoleSettings, an_old_coordinator_cannot_write_below_min_isr) {
-    const std::string command =
-        "run " + input_file("offsets-below-min-isr.yaml") + " --set duration=10s --set settle=none";
+    const std::string command = "run -v " + input_file("offsets-below-min-isr.yaml") +
+                                " --set duration=10s --set settle=none";
     const Output old = run(command);
     EXPECT_EQ(old.exit, 1) << old.text;
     EXPECT_THAT(old.text, HasSubstr("no consumer group can start"));

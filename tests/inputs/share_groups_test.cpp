@@ -51,9 +51,10 @@ TEST_F(ShareGroups, a_mistake_names_the_setting_and_the_remedy) {
 
 TEST_F(ShareGroups, a_scenario_with_all_defaults_has_the_same_trace) {
     const Output output = with(
-        {.process = "takes: 5s, renew: 9s", .settings = "share.acknowledgement.mode: explicit"});
+        {.process = "takes: 5s, renew: 9s", .settings = "share.acknowledgement.mode: explicit"},
+        "run -v");
     EXPECT_THAT(output.text, HasSubstr("10 jobs: 10 charged once\n"));
-    EXPECT_THAT(shell("brokerscope show q.yaml | brokerscope run -").text,
+    EXPECT_THAT(shell("brokerscope show q.yaml | brokerscope run -v -").text,
                 HasSubstr(output.text.substr(output.text.find("trace "), 22)));
 }
 
@@ -67,7 +68,7 @@ TEST_F(ShareGroups, the_delivery_limit_rules_out_a_guarantee_against_loss) {
 TEST_F(ShareGroups, a_group_starts_at_the_end_by_default) {
     EXPECT_EQ(with({.group = ""}).exit, 1);
     EXPECT_THAT(with({.group = ""}, "explain").text,
-                HasSubstr("set share.auto.offset.reset=earliest on the share group of worker"));
+                HasSubstr("Set share.auto.offset.reset=earliest on the share group of worker"));
 }
 
 TEST_F(ShareGroups, a_crash_loses_what_the_next_poll_has_accepted) {
@@ -87,9 +88,11 @@ TEST_F(ShareGroups, retention_allows_what_a_second_start_skips) {
 
 TEST_F(ShareGroups, the_fault_search_finds_that_crash) {
     const std::string search =
-        "sweep --set 'expect={lost-effect: 0}' --faults clients --seeds 1..30";
-    EXPECT_EQ(with({.process = "takes: 1s"}, search).exit, 0);
-    EXPECT_EQ(with({.process = "takes: 1s, hands.over: true"}, search).exit, 1);
+        "sweep --set 'clients.shop.\"on.restart\"=resend' --faults clients --seeds 1..30";
+    EXPECT_THAT(with({.process = "takes: 1s"}, search).text,
+                HasSubstr("no run broke it, but a share group archives a record"));
+    EXPECT_THAT(with({.process = "takes: 1s, hands.over: true"}, search).text,
+                HasSubstr("at-least-once is broken"));
 }
 
 TEST_F(ShareGroups, a_record_at_the_delivery_limit_violates_at_least_once) {

@@ -41,7 +41,7 @@ TEST_F(SweepCoverageReport, random_faults_find_the_loss_with_acks_1) {
         "for: 12s, do: {one.of: [{crash: any(broker)}, {isolate: any(broker)}]}}]'";
     const Output unsafe = run(sweep);
     EXPECT_EQ(unsafe.exit, 1) << unsafe.text;
-    EXPECT_THAT(unsafe.text, HasSubstr("lost-acked found"));
+    EXPECT_THAT(unsafe.text, HasSubstr("was acknowledged, and then lost."));
     const Output safe = run(sweep + " --set clients.shop.producer.acks=all");
     EXPECT_EQ(safe.exit, 0) << safe.text;
 }
@@ -52,7 +52,7 @@ TEST_F(SweepCoverageReport, counts_guarantees_and_adds_them_up) {
     ASSERT_EQ(run(sweep + "3..5 --out b.json").exit, 0);
     EXPECT_THAT(run("merge a.json b.json --json | tr -d ' \n'").text,
                 HasSubstr(R"("lost-acked":{"guaranteed":5,"not_judged":0})"));
-    EXPECT_THAT(run("merge a.json b.json").text,
+    EXPECT_THAT(run("merge a.json b.json -v").text,
                 ContainsRegex("guaranteed  not judged  check\n +5 +0  [^0-9]*lost-acked"));
     EXPECT_THAT(run("sweep calm.yaml --seeds 1..2 --json | tr -d ' \n'").text,
                 HasSubstr(R"("lost-acked":{"guaranteed":0,"not_judged":0})"));
@@ -61,7 +61,7 @@ TEST_F(SweepCoverageReport, counts_guarantees_and_adds_them_up) {
 TEST_F(SweepCoverageReport, an_inconclusive_run_fails_the_sweep) {
     const Output text = run("sweep unreadable.yaml --seeds 1..2 --out a.json --junit a.xml");
     EXPECT_EQ(text.exit, 1) << text.text;
-    EXPECT_THAT(text.text, HasSubstr("lost-acked not judged  2 runs, seeds 1, 2"));
+    EXPECT_THAT(text.text, HasSubstr("lost-acked not judged (2 runs)"));
     EXPECT_THAT(text.text, HasSubstr("orders/0"));
     EXPECT_THAT(text.text, HasSubstr("verdict: inconclusive"));
     EXPECT_THAT(read("a.xml"), HasSubstr(R"(<failure type="inconclusive" message="2 of 2 runs">)"));

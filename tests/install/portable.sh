@@ -27,7 +27,7 @@ if [ "$machine" != "$(uname -m)" ]; then
     chmod +x emulated
     program=$PWD/emulated
 fi
-pytest() { BROKERSCOPE_EXECUTABLE=$program /usr/bin/python3 -B -m pytest -q -p no:cacheprovider "$@"; }
+pytest() { BROKERSCOPE_EXECUTABLE=$program "$checkout/build/tools/python/bin/python" -B -m pytest -q -p no:cacheprovider "$@"; }
 
 [[ $("$program" manual --folder) == *"$PWD/share/brokerscope/docs" ]]
 # This throws and catches. If two allocators are mixed, it crashes with some address layouts.
@@ -36,7 +36,7 @@ for _ in {1..100}; do "$program" --version >/dev/null; done
 "$program" self-test --all | tee checks || [ "$emulator" = wine ]
 [ "$(grep -cE '^ok +(hashes|processes|sockets) ' checks)" = 3 ]
 pytest "$checkout"/tests/audit/readers_test.py "$checkout"/tests/audit/repositories_test.py
-/usr/bin/python3 -B "$checkout/tests/clients/suite.py" "$program" kcat "$checkout/build/tools/clients"
+"$checkout/build/tools/python/bin/python" -B "$checkout/tests/clients/suite.py" "$program" kcat "$checkout/build/tools/clients"
 
 # kcat_with READY_FILE KCAT_ARGUMENTS SERVER...: the server stops when kcat is done.
 kcat_with() {
@@ -56,7 +56,7 @@ if [ "$emulator" = wine ]; then
     "$checkout/tests/install/windows.sh"
     exit
 fi
-/usr/bin/python3 -B "$checkout/tests/crash_test/services.py" "$program" python --modes commits-first --limit 600
+"$checkout/build/tools/python/bin/python" -B "$checkout/tests/crash_test/services.py" "$program" python --modes commits-first --limit 600
 [ "$machine" = "$(uname -m)" ] || exit 0
 
 mkdir image

@@ -33,7 +33,9 @@ else
     # In a build with layers, the modules' own archives are empty.
     layers=$(ninja -C "$build" -t commands hash_probe | tail -n 1 | tr ' ' '\n' |
         sed -nE "s#^(CMakeFiles/|lib)layer_(core|world).*#$build/&#p; /^-l|[.]so[.0-9]*$/p" | paste -sd ' ')
-    configure -DFETCHCONTENT_SOURCE_DIR_BROKERSCOPE="$checkout" -DCMAKE_CXX_STANDARD_LIBRARIES="$layers"
+    # Only the compiler and the linker run below, so nothing would write a map of modules.
+    configure -DFETCHCONTENT_SOURCE_DIR_BROKERSCOPE="$checkout" -DCMAKE_CXX_STANDARD_LIBRARIES="$layers" \
+        -DCMAKE_CXX_SCAN_FOR_MODULES=OFF
     cd "$folder/build"
     for library in $(ninja -t inputs echo | grep '[.]a$'); do
         ln -s "$build/${library#_deps/brokerscope-build/}" "$library"

@@ -132,7 +132,7 @@ std::string play(std::string_view name, const std::string& text) {
     }
     sim::Run run(*scenario, {.store_trace = false});
     run.finish();
-    if (!run.boot_error().empty()) return "NO-BOOT\n";
+    if (!run.error().empty()) return "NO-BOOT\n";
     const sim::Report report = run.report();
     std::string fired;
     for (const sim::CheckRow& check : report.checks)

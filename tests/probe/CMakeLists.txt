@@ -27,7 +27,7 @@ file(CONFIGURE OUTPUT common.h CONTENT "#include ${includes}\n")
 # probe_program(NAME COMPILER g++ FLAGS -O0) makes hash_probe_NAME with the
 # target NAME_probe, which is no part of `all`.
 function(probe_program name)
-    cmake_parse_arguments(ARG "" "COMPILER" "FLAGS" ${ARGN})
+    cmake_parse_arguments(ARG "" "" "COMPILER;FLAGS" ${ARGN})
     set(folder ${CMAKE_CURRENT_BINARY_DIR}/${name})
     file(MAKE_DIRECTORY ${folder})
     set(compile ${CMAKE_CXX_COMPILER_LAUNCHER} ${ARG_COMPILER} -std=c++23 -g0 -w -ffp-contract=off
@@ -77,13 +77,13 @@ set_tests_properties(scenario.hashes.release PROPERTIES LABELS scenario TIMEOUT 
 
 # In CI, the web engine is the second compiler (web.hashes). `ctest -L cross` builds and compares these too.
 # clang_O0 has the mutants compiled in and none chosen, which must change nothing.
-set(cross gcc_O0)
-find_program(CLANG_19 clang++-19)
-if(CLANG_19)
-    probe_program(clang_O0 COMPILER ${CLANG_19} FLAGS -O0 -DBROKERSCOPE_MUTANTS)
-    probe_program(clang_O2 COMPILER ${CLANG_19} FLAGS -O2)
-    list(APPEND cross clang_O0 clang_O2)
-endif()
+set(cross gcc_O0 clang_O0 clang_O2)
+block()
+    include(${PROJECT_SOURCE_DIR}/.cmake/clang.cmake)
+    set(clang ${CMAKE_CXX_COMPILER} ${CMAKE_CXX_FLAGS_INIT} ${CMAKE_EXE_LINKER_FLAGS_INIT})
+    probe_program(clang_O0 COMPILER ${clang} FLAGS -O0 -DBROKERSCOPE_MUTANTS)
+    probe_program(clang_O2 COMPILER ${clang} FLAGS -O2)
+endblock()
 probe_program(gcc_O0 COMPILER g++ FLAGS -O0)
 foreach(name IN LISTS cross)
     add_test(NAME scenario.hashes.${name}.build

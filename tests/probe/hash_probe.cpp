@@ -87,7 +87,7 @@ struct Outcome {
 Outcome run(const sim::scenario::Scenario& scenario) {
     sim::Run run(scenario, {.store_trace = false});
     run.finish();
-    if (!run.boot_error().empty()) return {0, "boot: " + run.boot_error()};
+    if (!run.error().empty()) return {0, "boot: " + run.error()};
     const sim::Report report = run.report();
     return {report.trace_hash, std::string(to_string(report.verdict))};
 }
@@ -95,7 +95,7 @@ Outcome run(const sim::scenario::Scenario& scenario) {
 std::uint64_t hash_without_checks(const sim::scenario::Scenario& scenario) {
     sim::Run run(scenario, {.store_trace = false, .run_checks = false});
     run.finish();
-    return run.boot_error().empty() ? run.recorder().hash() : 0;
+    return run.error().empty() ? run.recorder().hash() : 0;
 }
 
 /// More records than other lessons have in an hour.

@@ -4,7 +4,6 @@ import json
 import os
 import socket
 import subprocess
-import sys
 import time
 from pathlib import Path
 
@@ -12,8 +11,6 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 EXECUTABLE = os.environ["BROKERSCOPE_EXECUTABLE"]
-# The pinned clients go first: Debian's confluent-kafka, which the README uses, has no ACL API.
-sys.path[:0] = map(str, ROOT.glob("build/tools/clients/python/lib/*/site-packages"))
 
 
 def contents(folder):

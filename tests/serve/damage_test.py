@@ -127,8 +127,7 @@ def check(serve, cluster, stop, count=None):
             if "has format" not in str(refusal):
                 check_repair(serve, case)
             continue
-        is_torn = (cluster, stop, how) == ("one", "kill", "cut") and "although" in server.output()
-        if served(server) != EXPECTED and not is_torn:
+        if served(server) != EXPECTED:
             failures.append(f"{case}: {str(served(server))[-100:]} after {server.output()}")
         server.ask(write="orders", records=["more"])
         server.kill()
@@ -222,13 +221,15 @@ def test_a_torn_tail_after_a_kill_is_truncated(serve):
     assert server.end()["verdict"] == "as-expected"
 
 
-def test_a_torn_tail_that_was_acknowledged_is_no_pass(serve):
+def test_a_torn_tail_that_was_acknowledged_needs_repair(serve, run):
     orders = fill(serve, *ONE, stop="kill")
     os.truncate(SEGMENT, SEGMENT.stat().st_size - 3)
-    server = serve(*DATA, *NOTHING_LOST)
+    torn = SEGMENT.read_bytes()
+    assert "offsets 4 to 4" in refusal(run)
+    server = serve(*DATA, "--repair", *NOTHING_LOST)
     assert server.values("orders") == orders[:4]
-    assert "offsets 4 to 4 were acknowledged" in server.output()
     assert server.end()["verdict"] == "inconclusive"
+    assert [file.read_bytes() for file in Path("data/damaged").rglob("*.log")] == [torn]
 
 
 @pytest.mark.parametrize("size", [0, 75, 100])

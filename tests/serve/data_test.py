@@ -126,7 +126,7 @@ def test_a_folder_that_does_not_fit_is_left_alone(serve, run):
     assert "a different cluster, with brokers" in refusal("--set", "cluster.brokers=2")
     assert "replays from empty disks" in refusal("--trace", "run.trace")
     description = Path("data/brokerscope.json")
-    for text, message in (('{"brokerscope.data": 3}', "has format 3"), ("{", "damaged")):
+    for text, message in (('{"brokerscope.data": 4}', "has format 4"), ("{", "damaged")):
         description.write_text(text)
         assert message in refusal()
     description.unlink()

@@ -39,7 +39,7 @@ def test_a_late_duplicate_is_counted_and_the_recording_has_everything(serve, run
     assert found["lost-acked"] == ("held", 0)
     assert found["order-log"] == ("not-judged", 0)
     assert report["trace_hash"] in run("replay", "run.trace")
-    assert "rdkafka/50001 was written more than once" in run("explain", "run.trace")
+    assert "rdkafka/50001 is in the log more than once" in run("explain", "run.trace")
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,10 @@ import contextlib
 import hashlib
 import hmac
 import json
-import os
 import resource
 import socket
 import struct
 import subprocess
-import sys
 import time
 from pathlib import Path
 
@@ -77,12 +75,8 @@ def kafkajs(configs):
 
 
 def franz_go(configs):
-    sys.path.insert(0, str(HERE.parent / "conformance"))
-    from programs.go_suites import go_command
-
-    environment = {key: value for key, value in os.environ.items() if key != "GOROOT"}
-    start = [go_command(), "run", ".", json.dumps(configs)]
-    subprocess.run(start, cwd=HERE / "logins", env=environment, check=True, timeout=600)
+    start = ["go", "run", ".", json.dumps(configs)]
+    subprocess.run(start, cwd=HERE / "logins", check=True, timeout=600)
 
 
 @pytest.mark.parametrize("client", [librdkafka, kcat, kafka_python, java, kafkajs, franz_go])

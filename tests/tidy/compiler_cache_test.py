@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
-PROJECT = """cmake_minimum_required(VERSION 3.25)
+PROJECT = """cmake_minimum_required(VERSION 4.4)
 project(sample CXX)
 set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/.cmake/ccache.sh)
 add_executable(main main.cpp)
@@ -17,7 +17,7 @@ target_precompile_headers(main PRIVATE <value.h>)
 """
 
 
-@pytest.mark.parametrize("compiler", ["g++", "clang++-19"])
+@pytest.mark.parametrize("compiler", ["g++", "clang++-22"])
 def test_a_second_checkout_hits_unless_a_macro_differs(tmp_path, compiler):
     log = tmp_path / "log"
     environment = os.environ | {"CCACHE_DIR": str(tmp_path / "cache"), "CCACHE_STATSLOG": str(log)}

@@ -7,6 +7,7 @@ clients:
 faults:
   - {at: 150ms, do: {disk.corrupt: {node: leader(orders/0), partition: orders/0, offset: 2}}}
 expect:
+  guarantee: none
   lost-acked: ">= 1"
   processed: 0
   reaches: [disk.damaged, application.stopped]

@@ -9,4 +9,4 @@ clients:
       - {topic: mails, count: 1, start: 1075ms}
 faults:
   - {when: {message.sent: {api: Produce, kind: response}, nth: 2}, do: {lose: {}}}
-expect: {}
+expect: {guarantee: none}

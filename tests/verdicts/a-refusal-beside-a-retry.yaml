@@ -9,4 +9,4 @@ clients:
       - {topic: mails, count: 1, start: 1050ms, size: 2KiB}
 faults:
   - {when: {batch.appended: {}}, do: {answer: {error: NOT_ENOUGH_REPLICAS_AFTER_APPEND, api: Produce}}, for: 1ms}
-expect: {}
+expect: {guarantee: none}

@@ -16,4 +16,4 @@ faults:
   - {at: 6199ms, do: {wipe: broker-2}}
   - {at: 6209ms, do: {start: broker-2}}
   - {when: {txn.changed: {state: Ongoing}}, do: {pause: shop}, for: 1650ms}
-expect: {}
+expect: {guarantee: none}

@@ -33,4 +33,4 @@ faults:
   - {at: 1ms, do: {pause: broker-2}, for: 42923ms}
   - {when: {offsets.committed: {}}, do: {disk.full: {node: broker-1}}}
   - {at: 4379ms, do: {reassign: {partition: orders/1, replicas: [2]}}}
-expect: {}
+expect: {guarantee: none}

@@ -27,4 +27,4 @@ clients:
 faults:
   - {when: {txn.ended: {}}, do: {pause: pipeline-1}, for: 38680ms}
   - {at: 6531ms, do: {delete-topic: orders}}
-expect: {}
+expect: {guarantee: none}

@@ -52,17 +52,20 @@ private:
     TemporaryFolder folder_;
 };
 
-TEST_F(RecordAccount, an_ignored_failure_violates_at_least_once_and_a_handled_one_does_not) {
-    EXPECT_EQ(summary(file("alo-ignored-failures")),
+TEST_F(RecordAccount, failed_accepts_a_handled_failure_but_not_an_ignored_one) {
+    EXPECT_EQ(summary(file("alo-ignored-failures", "--set 'expect.failed=<= 90'")),
               "not-as-expected; orders>billing dropped=90 once=10");
-    EXPECT_EQ(summary(file("alo-ignored-failures", R"(--set 'clients.shop."on.failure"=alarm')")),
+    EXPECT_EQ(summary(file("alo-ignored-failures",
+                           R"(--set 'clients.shop."on.failure"=alarm' --set expect.failed=90)")),
               "as-expected; orders>billing failed=90 once=10");
 }
 
 TEST_F(RecordAccount, a_run_that_delivers_nothing_never_passes) {
     EXPECT_EQ(summary(file("alo-nothing-acked")), "not-as-expected; orders>billing dropped=20");
     EXPECT_EQ(summary(file("alo-nothing-acked", R"(--set 'clients.shop."on.failure"=alarm')")),
-              "inconclusive; orders>billing failed=20");
+              "not-as-expected; orders>billing failed=20");
+    EXPECT_EQ(summary(file("alo-nothing-acked", "--set expect.guarantee=at-most-once")),
+              "inconclusive; orders>billing dropped=20");
     EXPECT_EQ(summary(shop("")), "inconclusive");
 }
 
@@ -77,7 +80,7 @@ TEST_F(RecordAccount, the_report_starts_with_records_that_compaction_removed_unr
 TEST_F(RecordAccount, without_a_consumer_the_log_is_judged) {
     const JudgedRun run = file("eos-producer-only");
     EXPECT_EQ(summary(run), "not-as-expected; orders once=8 repeated=2");
-    EXPECT_THAT(run.text(), HasSubstr("allowed  dup-log"));
+    EXPECT_THAT(run.details(), HasSubstr("allowed  dup-log"));
     EXPECT_EQ(summary(file("order-no-consumer")), "not-as-expected; orders once=30");
     EXPECT_EQ(file("order-no-consumer", "--set 'clients.shop.producer={}'").exit, 0);
 }
@@ -86,7 +89,7 @@ TEST_F(RecordAccount, order_includes_the_last_effect) {
     const JudgedRun run = file("order-late-duplicate");
     EXPECT_EQ(summary(run), "not-as-expected; orders>billing once=4 repeated=1");
     EXPECT_EQ(run.json["account"][0]["stale_keys"], 1);
-    EXPECT_EQ(run.check("order-key")["found"], 0);
+    EXPECT_EQ(run.check("order-key")["found"], 1);
     EXPECT_EQ(run.check("order-key")["promised"], false);
     EXPECT_EQ(file("order-late-duplicate",
                    "--set expect.guarantee=total-order --set clients.shop.send.key=null")
@@ -98,13 +101,14 @@ TEST_F(RecordAccount, order_includes_the_last_effect) {
         0);
 }
 
-TEST_F(RecordAccount, a_redelivery_that_reaches_the_end_keeps_key_order) {
+TEST_F(RecordAccount, a_redelivery_violates_key_order_even_if_it_reaches_the_end) {
     const JudgedRun run =
         shop(R"(
   shop: {send: {topic: orders, count: 5, key: k}}
 faults: [{when: {record.effect: {}, nth: 3}, do: {crash: billing}, for: 1s}])",
              "--set expect.guarantee=key-order --set clients.billing.process.takes=5ms");
-    EXPECT_EQ(summary(run), "as-expected; orders>billing once=2 repeated=3");
+    EXPECT_EQ(summary(run), "not-as-expected; orders>billing once=2 repeated=3");
+    EXPECT_EQ(run.check("order-key")["found"], 2);
 }
 
 TEST_F(RecordAccount, records_that_were_never_sent_leave_a_guarantee_open) {
@@ -146,7 +150,7 @@ TEST_F(RecordAccount, a_rejected_send_and_an_abort_count_in_their_own_topics) {
     EXPECT_EQ(summary(shop(R"(
   shop: {producer: {max.request.size: 1000}, send: [{topic: orders, count: 5}, {topic: invoices, count: 2, size: 5KB}]}
   bank: {producer: {transactional.id: b}, send: {topic: invoices, count: 6, transaction: {records: 3, abort: [2]}}})")),
-              "as-expected; orders>billing once=5; invoices aborted=3 failed=2 once=3");
+              "not-as-expected; orders>billing once=5; invoices aborted=3 failed=2 once=3");
 }
 
 TEST_F(RecordAccount, a_member_that_never_polls_again_owns_nothing) {
@@ -196,7 +200,7 @@ TEST_F(RecordAccount, explain_and_shrink_see_a_violation_that_no_check_counts) {
 TEST_F(RecordAccount, a_time_is_printed_with_its_unit) {
     const JudgedRun run = shop("  shop: {send: {topic: orders}}",
                                R"(--set 'expect={metrics: {consume.latency.max: "<= 1ms"}}')");
-    EXPECT_THAT(run.text(), testing::ContainsRegex("consume.latency.max +[0-9.]+ s "));
+    EXPECT_THAT(run.details(), testing::ContainsRegex("consume.latency.max +[0-9.]+ s "));
 }
 
 }  // namespace

@@ -35,4 +35,4 @@ faults:
   - {at: 2599ms, do: {crash-at: {node: broker-3, operation: 18, applied: none}}, for: 6957ms}
   - {every: "uniform(1s, 5s)", to: 13604ms, do: {pause: broker-1}, for: 200ms}
   - {when: {isr.expanded: {}}, do: {slow: {between: [broker-1, controller-1], latency: 2s}}, for: ever}
-expect: {}
+expect: {guarantee: none}

@@ -18,4 +18,4 @@ clients:
 faults:
   - {when: {offsets.committed: {}}, do: {power-loss: {node: broker-2}}, for: 5s}
   - {when: {record.polled: {}}, do: {partition: [broker-1, [controller-1, broker-2]]}, until: {partition.revoked: {}}}
-expect: {}
+expect: {guarantee: none}

@@ -16,4 +16,4 @@ faults:
   - {when: {message.sent: {}}, do: {scale: {client: billing, instances: 2}}}
   - {at: 7.361s, do: {power-loss: {node: "follower(orders/2, 2)"}}, for: 9.144s}
   - {at: 5.556s, do: {crash: broker-1}}
-expect: {}
+expect: {guarantee: none}

@@ -19,4 +19,4 @@ clients:
     process: {takes: 5ms, sink: {sqlite: payments}, commit: after}
 faults:
   - {at: 200ms, do: {delete-topic: orders}}
-expect: {}
+expect: {guarantee: none}

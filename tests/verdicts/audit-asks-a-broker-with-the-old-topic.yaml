@@ -22,4 +22,4 @@ faults:
   - {at: 2369ms, do: {one-way: {from: controller-1, to: broker-2}}, for: ever}
   - {at: 4782ms, do: {delete-topic: orders}}
   - {at: 2868ms, do: {disk.flush: broker-3}}
-expect: {}
+expect: {guarantee: none}

@@ -28,4 +28,4 @@ clients:
     process: {takes: 100ms, sink: {sqlite: payments, inbox: insert-first, ttl: 2s}, commit: never}
 faults:
   - {at: 100ms, do: {slow: {between: [broker-2, controller-1], latency: 2s}}, for: ever}
-expect: {}
+expect: {guarantee: none}

@@ -31,7 +31,7 @@ std::string effects_in(const std::string& name, const std::string& options = "")
 }
 
 std::string report_on(const std::string& name, const std::string& options = "") {
-    return run_brokerscope("run " + account_sample(name) + " " + options).text;
+    return run_brokerscope("run -v " + account_sample(name) + " " + options).text;
 }
 
 TEST(BusinessRecords, two_readers_with_one_effect_repeat_it) {
@@ -54,7 +54,7 @@ TEST(BusinessRecords, a_retry_group_repairs_a_failure_but_not_the_order) {
     EXPECT_EQ(effects_in("retry-group-repairs"), "as-expected; charge once=5");
     EXPECT_EQ(effects_in("retry-group-comes-last"), "not-as-expected; update once=5");
     EXPECT_THAT(report_on("retry-group-comes-last"),
-                HasSubstr("key-order violated: 1 key ends with an outdated value (shop/3"));
+                HasSubstr("key-order violated: 1 record processed after a newer one (shop/3)"));
 }
 
 TEST(BusinessRecords, a_key_that_two_groups_leave_outdated_counts_without_an_expectation) {
@@ -80,6 +80,8 @@ TEST(BusinessRecords, an_effect_of_an_aborted_or_rolled_back_record_is_withdrawn
     EXPECT_EQ(effects_in("rolled-back-order-charged"),
               "not-as-expected; charge once=4 withdrawn=1");
     EXPECT_EQ(effects_in("aborted-orders-charged", "--set expect.guarantee=at-least-once"),
+              "not-as-expected; charge once=6 withdrawn=3");
+    EXPECT_EQ(effects_in("aborted-orders-charged", "--set expect.guarantee=none"),
               "as-expected; charge once=6 withdrawn=3");
 }
 
@@ -97,9 +99,10 @@ TEST(BusinessRecords, a_guarantee_with_nothing_to_judge_is_inconclusive) {
                 HasSubstr("labels never committed an offset, and never came to rest"));
 }
 
-TEST(BusinessRecords, a_row_that_a_restarted_process_never_sends_is_dropped) {
-    EXPECT_THAT(report_on("row-then-shutdown"),
-                HasSubstr("at-least-once violated: 1 of 3 refunds dropped"));
+TEST(BusinessRecords, a_row_that_a_restarted_process_never_sends_is_a_loss) {
+    EXPECT_THAT(
+        report_on("row-then-shutdown"),
+        HasSubstr("at-least-once violated: 1 of 3 refunds committed to the database but never"));
     const std::string told =
         run_brokerscope("explain --full " + account_sample("row-then-shutdown")).text;
     EXPECT_THAT(told, HasSubstr("Cause: a shutdown of support."));
@@ -134,26 +137,24 @@ private:
     TemporaryFolder folder_;
 };
 
-TEST_F(AccountExport, has_a_row_for_each_record_and_reader) {
+TEST_F(AccountExport, has_the_row_that_decided_each_side_effect) {
     const std::vector<std::string> all = rows("retry-group-repairs", "", "1,3,5,6,8");
     EXPECT_EQ(shell("head -1 a.csv").lines.at(0),
               "record,key,topic,partition,offset,reader,effect,class,time");
-    EXPECT_THAT(all,
-                ElementsAre("shop/1,orders,0,billing,once", "shop/2,orders,1,billing,once",
-                            "shop/3,orders,2,billing,skipped", "shop/4,orders,3,billing,once",
-                            "shop/5,orders,4,billing,once", "shop/3,retry,0,billing-retry,once"));
+    EXPECT_THAT(all, ElementsAre("shop/1,orders,0,billing,once", "shop/2,orders,1,billing,once",
+                                 "shop/4,orders,3,billing,once", "shop/5,orders,4,billing,once",
+                                 "shop/3,retry,0,billing-retry,once"));
 }
 
 TEST_F(AccountExport, can_be_asked_by_key_by_value_and_at_any_moment) {
     const std::string keyed =
         R"(--set 'clients.shop.send.key=k{n % 10}' --set 'clients.shop.send.value=order {n}' )";
     EXPECT_THAT(rows("group-renamed", keyed + "--key k3", "1,2,6"),
-                ElementsAre("shop/3,k3,billing", "shop/13,k3,billing", "shop/3,k3,billing-v2",
-                            "shop/13,k3,billing-v2"));
+                ElementsAre("shop/3,k3,billing", "shop/13,k3,billing"));
     const std::string one = keyed + "--value 'order 7' ";
-    EXPECT_THAT(rows("group-renamed", one, "1,8"), ElementsAre("shop/7,once", "shop/7,once"));
-    EXPECT_THAT(rows("group-renamed", one + "--at 10s", "8"), ElementsAre("once", "waiting"));
-    EXPECT_THAT(rows("group-renamed", one + "--at 1s", "8"), ElementsAre("waiting", "waiting"));
+    EXPECT_THAT(rows("group-renamed", one, "1,8"), ElementsAre("shop/7,repeated"));
+    EXPECT_THAT(rows("group-renamed", one + "--at 10s", "8"), ElementsAre("once"));
+    EXPECT_THAT(rows("group-renamed", one + "--at 1s", "8"), ElementsAre("waiting"));
 }
 
 TEST_F(AccountExport, keeps_a_key_from_becoming_a_formula_or_a_column) {

@@ -21,4 +21,4 @@ clients:
 faults:
   - {after: {batch.acknowledged: {}, nth: 10, by: 10ms}, do: {power-loss: {node: broker-1, keep: all}}, for: 200ms}
   - {at: 4617ms, do: {disk.corrupt: {node: broker-2, partition: orders/0, offset: 0}}}
-expect: {}
+expect: {guarantee: none}

@@ -26,4 +26,4 @@ faults:
   - {at: 2684ms, do: {partition: [[broker-2], [controller(), broker-1, broker-3]]}}
   - {at: 1819ms, do: {isolate: controller()}, for: 19534ms}
   - {at: 6819ms, do: {isolate: controller()}, for: 14534ms}
-expect: {}
+expect: {guarantee: none}

@@ -14,4 +14,4 @@ clients:
 faults:
   - {when: {record.appended: {}, nth: 1}, do: {partition: [[broker-1], [controller-1, broker-2]]}, for: 10s}
   - {at: 17s, do: {power-loss: broker-1}, for: 2s}
-expect: {}
+expect: {guarantee: none}

@@ -33,4 +33,4 @@ faults:
   - {at: 36023ms, do: {wipe: broker-3}}
   - {at: 36033ms, do: {start: broker-3}}
   - {when: {record.sent: {node: shop}}, do: {crash: shop}, for: 1401ms}
-expect: {}
+expect: {guarantee: none}

@@ -33,4 +33,4 @@ faults:
   - {at: 6081ms, do: {elect: {partition: orders/0}}}
   - {at: 8685ms, do: {cut: [broker-1, broker-2]}, for: 11288ms}
   - {at: 10485ms, do: {crash: broker-1}, for: 1139ms}
-expect: {}
+expect: {guarantee: none}

@@ -18,4 +18,4 @@ faults:
   - {at: 5s, do: {scale: {client: modern, instances: 1}}}
   - {at: 20s, do: {shutdown: modern}, for: ever}
   - {when: {member.left: {}}, do: {crash: coordinator(group billing)}, for: 5s}
-expect: {}
+expect: {guarantee: none}

@@ -14,4 +14,4 @@ clients:
 faults:
   - {when: {txn.ending: {}}, do: {power-loss: {node: shop}}, for: 75s}
   - {when: {txn.begun: {}, nth: 3}, do: {power-loss: {node: broker-1}}}
-expect: {}
+expect: {guarantee: none}

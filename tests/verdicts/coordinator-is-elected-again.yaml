@@ -36,4 +36,4 @@ faults:
   - {at: 1065ms, do: {cut: [broker-1, broker-2]}, for: 4953ms}
   - {at: 1634ms, do: {isolate: broker-1}, for: 4042ms}
   - {every: "uniform(1s, 5s)", to: 10719ms, do: {isolate: "leader(orders/0)"}, for: 46981ms}
-expect: {}
+expect: {guarantee: none}

@@ -6,4 +6,4 @@ clients:
 faults:
   - {at: 1.5s, do: {crash: brokers}, for: 2s}
   - {at: 4s, do: {power-loss: {node: "leader(orders/0)", keep: none}}, for: 15s}
-expect: {}
+expect: {guarantee: none}

@@ -20,4 +20,4 @@ faults:
   - {after: {message.sent: {api: AlterPartition, kind: response}, by: 1ms}, do: {power-loss: {node: controller-1, keep: by-seed}}, for: 44143ms}
   - {at: 1970ms, do: {reassign: {partition: orders/0, replicas: [2], throttle: 1MB/s}}}
   - {at: 4951ms, do: {power-loss: "leader(orders/0)"}, for: 10862ms}
-expect: {}
+expect: {guarantee: none}

@@ -10,4 +10,4 @@ clients:
 faults:
   - {at: 219ms, do: {partition: [broker-1, [controller-1, broker-2]]}, for: ever}
   - {after: {hw.advanced: {}, by: 10s}, do: {power-loss: {node: leader(orders/1), torn: {partition: orders/1}}}, for: 200ms}
-expect: {}
+expect: {guarantee: none}

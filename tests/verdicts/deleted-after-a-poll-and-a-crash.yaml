@@ -18,4 +18,4 @@ faults:
   - {when: {record.processed: {}, nth: 6}, do: {crash: "owner(orders/2, billing)"}, for: 10227ms}
   - {at: 11032ms, do: {pause: "follower(orders/2)"}, for: 10ms}
   - {at: 9458ms, do: {pause: shop}, for: 52799ms}
-expect: {}
+expect: {guarantee: none}

@@ -8,4 +8,4 @@ faults:
   - {at: 900ms, do: {cut: [broker-1, [broker-2, broker-3]]}, for: 5s}
   - {at: 1s, do: {delete-records: {partition: orders/0, before: 2}}}
   - {at: 2s, do: {crash: broker-1}, for: 40s}
-expect: {lost-delivery: 0}
+expect: {guarantee: none, lost-delivery: 0}

@@ -32,4 +32,4 @@ faults:
   - {at: 1554ms, do: {hold: {api: Fetch, kind: response, from: controller-1, to: broker-3}}, for: 4012ms}
   - {at: 1554ms, do: {elect: {partition: orders/2}}}
   - {when: {record.processed: {}, nth: 2}, do: {crash: "owner(orders/2, mailer)"}, for: 21122ms}
-expect: {}
+expect: {guarantee: none}

@@ -9,4 +9,4 @@ clients:
 faults:
   - {at: 3s, do: {shutdown: broker-3}, for: ever}
   - {at: 3500ms, do: {power-loss: {node: [broker-1, broker-2], keep: none}}, for: 2s}
-expect: {}
+expect: {guarantee: none}

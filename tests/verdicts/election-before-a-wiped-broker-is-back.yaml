@@ -27,4 +27,4 @@ faults:
   - {at: 6990ms, do: {power-loss: broker-2}}
   - {at: 7280ms, do: {wipe: broker-2}}
   - {at: 7290ms, do: {start: broker-2}}
-expect: {}
+expect: {guarantee: none}

@@ -14,4 +14,4 @@ faults:
   - {at: 4.572s, do: {crash: broker-1}}
   - {at: 4.622s, do: {wipe: broker-1}}
   - {when: {producer.identified: {}}, do: {isolate: controller-1}, for: 15.227s}
-expect: {}
+expect: {guarantee: none}

@@ -10,4 +10,4 @@ clients:
     process: {effect: charge, fails: [{record: shop/8, until: 9s}]}
 faults:
   - {at: 6s, do: {shutdown: billing}, for: 2s}
-expect: {}
+expect: {guarantee: none}

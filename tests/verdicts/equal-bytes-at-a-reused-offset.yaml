@@ -25,9 +25,9 @@ clients:
   stats:
     consumer: {group.id: stats, group.protocol: consumer}
     subscribe: orders
-    process: {takes: 20ms, effect: charge, sink: {sqlite: payments, inbox: insert-first}, commit: {when: after, async: true}}
+    process: {takes: 20ms, effect: charge, sink: {sqlite: payments-2, inbox: insert-first}, commit: {when: after, async: true}}
 faults:
   - {when: {message.sent: {api: Produce, kind: request}, nth: 2}, do: {answer: REQUEST_TIMED_OUT}}
   - {at: 103ms, do: {crash: broker-1}, for: 47687ms}
   - {at: 153ms, do: {wipe: broker-1}}
-expect: {}
+expect: {guarantee: none}

@@ -28,4 +28,4 @@ faults:
   - {at: 3593ms, do: {hold: {api: Fetch, kind: response, from: controller-1, to: broker-1}}, for: 3052ms}
   - {at: 3593ms, do: {elect: {partition: payments/0}}}
   - {at: 3999ms, do: {cut: [shop-1, broker-3]}, for: 16998ms}
-expect: {}
+expect: {guarantee: none}

@@ -30,4 +30,4 @@ faults:
   - {at: 8761ms, do: {elect: {partition: orders/1}}}
   - {when: {message.delivered: {api: Produce, kind: request, from: shop-1}, nth: 2}, do: {answer: NOT_ENOUGH_REPLICAS}}
   - {at: 10ms, do: {partition: [[broker-1], [controller-1, broker-2, broker-3]]}, for: 200ms}
-expect: {inconsistent-offset: 0, reaches: [batch.recompressed, log.truncated]}
+expect: {guarantee: none, inconsistent-offset: 0, reaches: [batch.recompressed, log.truncated]}

@@ -10,4 +10,4 @@ clients:
     assign: [ledger/0]
 faults:
   - {at: 4s, do: {expire: {transaction: bank-tx}}}
-expect: {polled: 0, aborted-read: 0, torn-txn: 0, hung-txn: 0}
+expect: {guarantee: none, polled: 0, aborted-read: 0, torn-txn: 0, hung-txn: 0}

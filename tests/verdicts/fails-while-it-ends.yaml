@@ -8,4 +8,4 @@ clients:
     on.failure: stop
 faults:
   - {at: 100ms, do: {shutdown: shop}, for: 10s}
-expect: {}
+expect: {guarantee: none}

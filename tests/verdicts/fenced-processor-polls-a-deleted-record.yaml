@@ -42,4 +42,4 @@ faults:
   - {at: 2800ms, do: {delete-records: {partition: payments/0, before: 14}}}
   - {when: {message.sent: {api: EndTxn, kind: response}}, do: {answer: NOT_COORDINATOR}}
   - {when: {txn.offset.stored: {}}, do: {pause: pipeline-1}, for: 57558ms}
-expect: {}
+expect: {guarantee: none}

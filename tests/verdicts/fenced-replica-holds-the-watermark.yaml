@@ -25,4 +25,4 @@ faults:
   - {every: "exponential(2s)", to: 10263ms, do: {power-loss: {node: "leader(orders/1)"}}, for: 1524ms}
   - {after: {message.delivered: {api: InitProducerId, kind: request, from: shop}, by: 200ms}, do: {disk.full: {node: broker-2}}, for: ever}
   - {when: {record.sent: {node: shop}, nth: 5}, do: {crash: shop}, for: 686ms}
-expect: {}
+expect: {guarantee: none}

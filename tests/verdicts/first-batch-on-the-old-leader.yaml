@@ -19,4 +19,4 @@ faults:
   - {at: 1ms, do: {partition: [[broker-1], [controller-1, broker-2, broker-3]]}, for: ever}
   - {at: 3255ms, do: {power-loss: {node: "follower(payments/0)", keep: none}}}
   - {when: {message.sent: {api: Fetch, kind: request}, nth: 2}, do: {crash: "leader(orders/1)"}, for: 20s}
-expect: {}
+expect: {guarantee: none}

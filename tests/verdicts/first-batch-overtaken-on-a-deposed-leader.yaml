@@ -22,7 +22,7 @@ clients:
     profile: java-3.0
     consumer: {group.id: mailer, auto.offset.reset: earliest, session.timeout.ms: 6000, heartbeat.interval.ms: 1000}
     assign: [payments/0, payments/1]
-    process: {takes: 5ms, effect: charge, sink: {sqlite: payments, inbox: insert-first}}
+    process: {takes: 5ms, effect: charge, sink: {sqlite: payments-2, inbox: insert-first}}
 faults:
   - {at: 704ms, do: {delay: {api: Fetch, kind: response, from: controller-1, to: broker-2, by: 16660ms}}, for: 16760ms}
   - {at: 704ms, do: {elect: {partition: payments/1, leader: broker-1}}}

@@ -18,4 +18,4 @@ faults:
   - {when: {batch.acknowledged: {}}, do: {isolate: "leader(orders/2)"}, for: 9716ms}
   - {at: 846ms, do: {delete-topic: orders}}
   - {at: 9677ms, do: {create-topic: {topic: orders}}}
-expect: {}
+expect: {guarantee: none}

@@ -27,4 +27,4 @@ faults:
   - {at: 6804ms, do: {power-loss: broker-1}}
   - {at: 53114ms, do: {wipe: broker-1}}
   - {at: 53124ms, do: {start: broker-1}}
-expect: {}
+expect: {guarantee: none}

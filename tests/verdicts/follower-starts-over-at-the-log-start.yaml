@@ -21,4 +21,4 @@ clients:
 faults:
   - {at: 2638ms, do: {cut: [broker-1, broker-2]}, for: 4036ms}
   - {at: 3058ms, do: {crash: broker-1}, for: 9668ms}
-expect: {}
+expect: {guarantee: none}

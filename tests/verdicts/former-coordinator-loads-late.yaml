@@ -40,4 +40,4 @@ faults:
   - {when: {message.delivered: {api: Produce, kind: response, to: shop}, nth: 47}, do: lose}
   - {at: 5180ms, do: {pause: broker-1}, for: 21763ms}
   - {when: {txn.changed: {state: Ongoing}}, do: {isolate: "coordinator(transaction pipeline-tx)"}, for: 75000ms}
-expect: {}
+expect: {guarantee: none}

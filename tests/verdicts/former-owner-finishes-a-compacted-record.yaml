@@ -34,4 +34,4 @@ faults:
   - {at: 4236ms, do: {elect: {partition: mails/0}}}
   - {at: 8351ms, do: {slow: {between: [broker-4, controller-1], bandwidth: 50KB/s}}, for: 2946ms}
   - {when: {record.processed: {}, nth: 5}, do: {pause: "owner(mails/0, mailer)"}, for: 56925ms}
-expect: {}
+expect: {guarantee: none}

@@ -21,4 +21,4 @@ clients:
 faults:
   - {when: {record.processed: {}, nth: 8}, do: {pause: "owner(orders/1, billing)"}, for: 54643ms}
   - {at: 9954ms, do: {power-loss: "coordinator(group billing)"}, for: 691ms}
-expect: {}
+expect: {guarantee: none}

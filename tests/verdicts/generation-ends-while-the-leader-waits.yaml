@@ -20,4 +20,4 @@ clients:
     process: {takes: 500ms, threads: {count: 2, by: partition}, sink: {sqlite: payments}}
 faults:
   - {at: 5020ms, do: {disk.error: {node: broker-1, nth: 25, operation: write}}, for: 9929ms}
-expect: {}
+expect: {guarantee: none}

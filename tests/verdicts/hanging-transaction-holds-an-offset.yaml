@@ -19,4 +19,4 @@ clients:
     subscribe: results
 faults:
   - {when: {txn.offset.stored: {}}, do: {power-loss: {node: broker-1}}}
-expect: {}
+expect: {guarantee: none}

@@ -22,4 +22,4 @@ faults:
   - {at: 6431ms, do: {shutdown: broker-1}, for: 1145ms}
   - {at: 9116ms, do: {shutdown: broker-2}, for: 2246ms}
   - {when: {message.sent: {api: Produce, kind: request, from: shop}, nth: 2}, do: {hold: {}}, for: 11247ms}
-expect: {}
+expect: {guarantee: none}

@@ -145,7 +145,7 @@ TEST(Emit, a_failed_send_stops_the_processor_before_it_commits) {
     const JudgedRun run(report_path("streams-killed-writes-twice"),
                         "--set faults=[] --set 'expect={lost-effect: 0}' --set "
                         "'clients.stream.producer={max.request.size: 10}'");
-    EXPECT_THAT(run.text(), HasSubstr("stopped after MESSAGE_TOO_LARGE"));
+    EXPECT_THAT(run.text(), HasSubstr("stopped with MESSAGE_TOO_LARGE"));
     EXPECT_EQ(run.check("lost-effect")["found"], 0);
     EXPECT_EQ(run.json["counts"]["processed"], 0);
 }

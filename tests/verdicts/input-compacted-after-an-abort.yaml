@@ -42,4 +42,4 @@ faults:
   - {at: 4494ms, do: {wipe: broker-3}}
   - {at: 4504ms, do: {start: broker-3}}
   - {when: {txn.ending: {}}, do: {shutdown: pipeline-1}, for: 200ms}
-expect: {}
+expect: {guarantee: none}

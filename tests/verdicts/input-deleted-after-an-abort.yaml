@@ -41,4 +41,4 @@ clients:
 faults:
   - {when: {message.sent: {api: AddPartitionsToTxn, kind: request}}, do: {answer: NOT_COORDINATOR}}
   - {when: {txn.changed: {state: Ongoing}}, do: {crash: pipeline-1}, for: 9163ms}
-expect: {}
+expect: {guarantee: none}

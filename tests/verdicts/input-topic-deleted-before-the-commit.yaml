@@ -41,4 +41,4 @@ faults:
   - {when: {txn.opened: {role: leader}}, do: {shutdown: "coordinator(transaction pipeline-tx-1)"}, for: 10ms}
   - {at: 1319ms, do: {delete-topic: orders}}
   - {at: 1689ms, do: {create-topic: {topic: orders}}}
-expect: {}
+expect: {guarantee: none}

@@ -25,6 +25,7 @@ public:
     nlohmann::json invariant(const std::string& name) const { return row("invariants", name); }
     /// Runs it again. The scenario file must still exist.
     std::string text() const { return run_brokerscope(command_).text; }
+    std::string details() const { return run_brokerscope(command_ + " -v").text; }
 
     int exit = 0;
     nlohmann::json json;

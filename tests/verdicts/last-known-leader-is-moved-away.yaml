@@ -37,4 +37,4 @@ faults:
   - {at: 4678ms, do: {crash: broker-2}, for: 110ms}
   - {at: 4728ms, do: {wipe: broker-2}}
   - {at: 5633ms, do: {reassign: {partition: orders/0, replicas: [2]}}}
-expect: {}
+expect: {guarantee: none}

@@ -28,7 +28,7 @@ clients:
   stats:
     consumer: {group.id: stats, auto.offset.reset: earliest, partition.assignment.strategy: sticky, client.rack: c, isolation.level: read_committed}
     subscribe: orders
-    process: {takes: 100ms, sink: {sqlite: payments, inbox: insert-first}, commit: before}
+    process: {takes: 100ms, sink: {sqlite: payments-2, inbox: insert-first}, commit: before}
   pipeline:
     instances: 1
     consumer: {group.id: pipeline, auto.offset.reset: earliest, isolation.level: read_committed}
@@ -42,4 +42,4 @@ clients:
 faults:
   - {when: {txn.changed: {state: PrepareCommit}, nth: 6}, do: {power-loss: web-1}, for: 566ms}
   - {at: 3350ms, do: {delete-topic: orders}}
-expect: {}
+expect: {guarantee: none}

@@ -15,4 +15,4 @@ clients:
 faults:
   - {at: 1.131s, do: {delete-topic: orders}}
   - {at: 1ms, do: {crash: broker-1}}
-expect: {}
+expect: {guarantee: none}

@@ -22,4 +22,4 @@ faults:
   - {at: 16011ms, do: {crash: broker-3}, for: 22455ms}
   - {at: 16061ms, do: {wipe: broker-3}}
   - {when: {message.sent: {api: Produce, kind: request, from: shop}, nth: 6}, do: lose}
-expect: {}
+expect: {guarantee: none}

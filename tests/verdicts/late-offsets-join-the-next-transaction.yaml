@@ -42,4 +42,4 @@ faults:
   - {at: 8563ms, do: {crash: broker-1}, for: ever}
   - {at: 9559ms, do: {start: broker-1}}
   - {when: {message.sent: {api: TxnOffsetCommit, kind: request}}, do: {delay: 2s}}
-expect: {}
+expect: {guarantee: none}

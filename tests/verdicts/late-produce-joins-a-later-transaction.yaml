@@ -18,4 +18,4 @@ clients:
     subscribe: orders
 faults:
   - {at: 2004ms, do: {hold: {api: Produce, kind: request, from: shop}}, for: 10081ms}
-expect: {}
+expect: {guarantee: none}

@@ -19,4 +19,4 @@ clients:
 faults:
   - {every: "exponential(2s)", to: 14701ms, do: {isolate: "leader(orders/0)"}}
   - {at: 2898ms, do: {power-loss: {node: broker-4, torn: {partition: orders/0, at: 79%}}}, for: 1387ms}
-expect: {}
+expect: {guarantee: none}

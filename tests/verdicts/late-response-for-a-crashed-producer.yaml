@@ -13,4 +13,4 @@ clients:
 faults:
   - {when: {batch.acknowledged: {}}, do: {one-way: {from: broker-2, to: broker-1}}, for: 9.156s}
   - {when: {record.sent: {}, nth: 11}, do: {crash: shop}, for: 1.385s}
-expect: {}
+expect: {guarantee: none}

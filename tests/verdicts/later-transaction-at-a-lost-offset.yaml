@@ -29,4 +29,4 @@ clients:
 faults:
   - {when: {txn.changed: {state: Ongoing}, nth: 3}, do: {power-loss: "leader(mails/1)"}, for: 14025ms}
   - {when: {message.sent: {api: EndTxn, kind: request}, nth: 4}, do: {delay: 2s}}
-expect: {}
+expect: {guarantee: none}

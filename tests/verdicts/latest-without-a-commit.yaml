@@ -10,4 +10,4 @@ clients:
 faults:
   - {at: 0s, do: {hold: {api: OffsetCommit, kind: request}}}
   - {at: 8s, do: {crash: billing}}
-expect: {}
+expect: {guarantee: none}

@@ -22,7 +22,7 @@ clients:
     instances: 2
     consumer: {group.id: mailer, auto.offset.reset: earliest, max.poll.interval.ms: 5000}
     subscribe: payments
-    process: {takes: 100ms, threads: 4, effect: charge, sink: {sqlite: payments, inbox: insert-first}}
+    process: {takes: 100ms, threads: 4, effect: charge, sink: {sqlite: payments-2, inbox: insert-first}}
 faults:
   - {when: {message.delivered: {api: JoinGroup, kind: request, from: mailer-1}}, do: {delay: 22024ms}}
   - {at: 3836ms, do: {crash: broker-3}, for: 110ms}
@@ -30,4 +30,4 @@ faults:
   - {at: 2582ms, do: {shutdown: broker-1}, for: 844ms}
   - {at: 4885ms, do: {shutdown: broker-2}, for: 2463ms}
   - {at: 7433ms, do: {shutdown: broker-3}, for: 1217ms}
-expect: {lost-acked: 0}
+expect: {guarantee: none, lost-acked: 0}

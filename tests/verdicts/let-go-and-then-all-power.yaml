@@ -6,4 +6,4 @@ clients:
 faults:
   - {at: 3s, do: {delete-records: {partition: orders/0, before: 60}}}
   - {at: 3500ms, do: {power-loss: {node: brokers, keep: none}}, for: 2s}
-expect: {lost-acked: 40}
+expect: {guarantee: none, lost-acked: 40}

@@ -20,4 +20,4 @@ faults:
   - {at: 6s, do: {crash: broker-2}, for: ever}
   - {at: 7s, do: {wipe: broker-2}}
   - {at: 7100ms, do: {start: broker-2}}
-expect: {acked: 800, lost-acked: 0, reaches: [log.start.advanced]}
+expect: {guarantee: none, acked: 800, lost-acked: 0, reaches: [log.start.advanced]}

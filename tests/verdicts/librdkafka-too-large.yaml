@@ -12,4 +12,4 @@ clients:
   reader:
     consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
     assign: [ledger/0]
-expect: {polled: 0}
+expect: {guarantee: none, polled: 0}

@@ -9,4 +9,4 @@ clients:
   shop: {producer: {linger.ms: 0}, send: {topic: orders, count: 1}}
   billing: {consumer: {group.id: billing, auto.offset.reset: earliest}, subscribe: [orders], process: {effect: charge, commit: after}}
   slow: {producer: {linger.ms: 3600000}, send: {topic: orders, count: 2}}
-expect: {}
+expect: {guarantee: none}

@@ -25,4 +25,4 @@ faults:
   - {at: 0ms, do: {cut: [broker-2, broker-3]}, for: 11839ms}
   - {at: 7800ms, do: {crash: broker-2}, for: 9387ms}
   - {when: {message.sent: {api: EndTxn, kind: response}}, do: {delay: 31s}}
-expect: {}
+expect: {guarantee: none}

@@ -18,4 +18,4 @@ clients:
 faults:
   - {at: 3.952s, do: {crash: broker-1}}
   - {at: 4.002s, do: {wipe: broker-1}}
-expect: {}
+expect: {guarantee: none}

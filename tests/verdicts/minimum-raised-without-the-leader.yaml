@@ -26,4 +26,4 @@ faults:
   - {at: 42ms, do: {cut: [broker-4, broker-1]}, for: 4331ms}
   - {at: 42ms, do: {cut: [broker-4, broker-2]}, for: 5468ms}
   - {at: 1842ms, do: {isolate: broker-4}, for: 6370ms}
-expect: {}
+expect: {guarantee: none}

@@ -13,4 +13,4 @@ faults:
   - {at: 6.863s, do: {wipe: broker-2}}
   - {at: 4.848s, do: {reassign: {partition: payments/2, replicas: [3]}}}
   - {at: 5.294s, do: {reassign: {partition: payments/2, replicas: [2]}}}
-expect: {}
+expect: {guarantee: none}

@@ -24,4 +24,4 @@ faults:
   - {at: 1072ms, do: {isolate: any(broker)}, for: ever}
   - {at: 2820ms, do: {heal: all}}
   - {when: {message.delivered: {api: Produce, kind: request, from: shop}}, do: {answer: NOT_ENOUGH_REPLICAS}}
-expect: {}
+expect: {guarantee: none}

@@ -10,4 +10,4 @@ faults:
   - {at: 2s, do: {crash: broker-1}, for: 20s}
   - {at: 3s, do: {wipe: broker-1}}
 duration: 30s
-expect: {}
+expect: {guarantee: none}

@@ -16,7 +16,7 @@ clients:
   mailer:
     consumer: {group.id: mailer, auto.offset.reset: earliest, group.instance.id: desk}
     subscribe: orders
-    process: {effect: charge, sink: {sqlite: payments, inbox: insert-first}}
+    process: {effect: charge, sink: {sqlite: payments-2, inbox: insert-first}}
 faults:
   - {when: {message.sent: {api: BrokerHeartbeat, kind: response}, nth: 7}, do: {partition: [[broker-1], [controller-1]]}}
   - {after: {record.appended: {}, by: 20s}, do: {pause: "leader(orders/1)"}, for: 20s}

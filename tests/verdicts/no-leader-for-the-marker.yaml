@@ -23,4 +23,4 @@ faults:
   - {at: 13983ms, do: {shutdown: broker-1}}
   - {at: 30898ms, do: {start: broker-1}}
   - {at: 17256ms, do: {set-config: {topic: orders, config: {min.insync.replicas: 1}}}}
-expect: {}
+expect: {guarantee: none}

@@ -27,4 +27,4 @@ faults:
   - {at: 742ms, do: {power-loss: controller()}, for: 10137ms}
   - {at: 5742ms, do: {isolate: controller()}, for: 1402ms}
   - {at: 187ms, do: {reassign: {partition: orders/1, replicas: [1, 3, 2], throttle: 1MB/s}}}
-expect: {}
+expect: {guarantee: none}

@@ -24,5 +24,6 @@ clients:
 faults:
   - {at: 1s, do: {crash: broker-1}, for: 5s}
 expect:
+  guarantee: none
   lost-acked: 0
   reaches: [batch.recompressed]

@@ -9,4 +9,4 @@ clients:
     process: {takes: 2ms, commit: {when: after, every: record}}
 faults:
   - {at: 1s, do: {power-loss: {node: broker-1, keep: none}}, for: 10s}
-expect: {}
+expect: {guarantee: none}

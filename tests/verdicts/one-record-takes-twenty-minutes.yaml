@@ -8,4 +8,4 @@ cluster:
 clients:
   shop: {producer: {linger.ms: 0}, send: {topic: orders, count: 3}}
   billing: {consumer: {group.id: billing, auto.offset.reset: earliest, max.poll.interval.ms: 3600000, max.poll.records: 1}, subscribe: [orders], process: {effect: charge, commit: after, takes: 20min}}
-expect: {}
+expect: {guarantee: none}

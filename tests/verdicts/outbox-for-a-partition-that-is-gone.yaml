@@ -39,4 +39,4 @@ faults:
   - {at: 13306ms, do: {create-topic: {topic: orders}}}
   - {when: {record.processed: {}, nth: 148}, do: {crash: "owner(orders/0, billing)"}, for: 6537ms}
   - {when: {record.sent: {node: shop-1}, nth: 3}, do: {crash: shop-1}, for: 1939ms}
-expect: {}
+expect: {guarantee: none}

@@ -25,4 +25,4 @@ faults:
   - {at: 5408ms, do: {crash: broker-1}, for: 3198ms}
   - {at: 5458ms, do: {wipe: broker-1}}
   - {when: {batch.acknowledged: {}}, do: {crash: shop-2}, for: 5288ms}
-expect: {}
+expect: {guarantee: none}

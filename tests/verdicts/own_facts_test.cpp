@@ -91,13 +91,13 @@ TEST_F(OwnFacts, records_that_are_only_on_an_unreachable_disk_make_the_run_incon
     EXPECT_EQ(result.check("lost-acked")["status"], "not-judged");
     EXPECT_THAT(result.check("lost-acked").value("reason", ""), HasSubstr("orders/0"));
     EXPECT_EQ(result.invariant("Q-conv")["status"], "not-judged");
-    EXPECT_THAT(result.text(), HasSubstr("10 of 11 invariants"));
+    EXPECT_THAT(result.details(), HasSubstr("10 of 11 invariants"));
 }
 
 TEST_F(OwnFacts, a_check_that_nobody_asked_for_is_reported_as_not_judged_and_does_not_fail) {
-    const JudgedRun result = run(only_replica_down, "--set 'expect={}'");
+    const JudgedRun result = run(only_replica_down, "--set 'expect={guarantee: none}'");
     EXPECT_EQ(result.exit, 0);
-    EXPECT_THAT(result.text(), testing::ContainsRegex("lost-acked.*: not judged, because"));
+    EXPECT_THAT(result.details(), testing::ContainsRegex("lost-acked.*: not judged, because"));
 }
 
 TEST_F(OwnFacts, a_run_does_not_wait_for_a_wiped_broker_to_delete_a_log) {
@@ -164,7 +164,7 @@ expect: {lost-acked: 0}
 )");
     EXPECT_EQ(result.check("lost-acked")["promised"], true);
     EXPECT_EQ(result.check("lost-acked")["configured"], false);
-    EXPECT_THAT(result.text(),
+    EXPECT_THAT(result.details(),
                 HasSubstr("held in this run; not guaranteed, because min.insync.replicas is 1"));
 }
 
@@ -224,7 +224,7 @@ TEST_F(OwnFacts, a_delivery_check_says_so_if_there_is_no_consumer) {
     const JudgedRun result = run(R"(
 cluster: {brokers: 1, topics: {orders: {}}}
 clients: {shop: {send: {topic: orders, count: 3}}}
-expect: {guarantee: at-least-once}
+expect: {lost-effect: 0}
 )");
     EXPECT_EQ(result.check("lost-effect").value("reason", ""), "the run has no consumer");
 }

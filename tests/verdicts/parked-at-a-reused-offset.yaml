@@ -23,4 +23,4 @@ faults:
   - {at: 1180ms, do: {shutdown: broker-1}}
   - {at: 15020ms, do: {wipe: broker-1}}
   - {at: 15030ms, do: {start: broker-1}}
-expect: {}
+expect: {guarantee: none}

@@ -10,4 +10,4 @@ clients:
   billing: {consumer: {group.id: billing, auto.offset.reset: earliest, metadata.max.age.ms: 3600000}, subscribe: [orders], process: {effect: charge, commit: after}}
 faults:
   - {at: 5s, do: {add-partitions: {topic: orders, to: 3}}}
-expect: {}
+expect: {guarantee: none}

@@ -38,4 +38,4 @@ clients:
     process: {effect: book, commit: before}
 faults:
   - {when: {partition.acquired: {}}, do: {pause: "leader(orders/2)"}, for: 45434ms}
-expect: {}
+expect: {guarantee: none}

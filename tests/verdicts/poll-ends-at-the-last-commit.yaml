@@ -23,4 +23,4 @@ clients:
 faults:
   - {at: 1422ms, do: {crash: broker-1}, for: 46446ms}
   - {at: 1472ms, do: {wipe: broker-1}}
-expect: {}
+expect: {guarantee: none}

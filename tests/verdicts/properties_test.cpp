@@ -71,7 +71,7 @@ struct EditableRun final : trace::EventSink {
                                    .invariants = invariants,
                                    .names = table,
                                    .checks = std::move(checks),
-                                   .allowances = &allowances,
+                                   .allowances = allowances,
                                    .account = std::move(account),
                                    .effects = std::move(effects)});
     }

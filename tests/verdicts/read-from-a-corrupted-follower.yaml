@@ -15,4 +15,4 @@ clients:
     subscribe: orders
 faults:
   - {at: 2.098s, do: {disk.corrupt: {node: broker-4, partition: orders/0, offset: 1}}}
-expect: {}
+expect: {guarantee: none}

@@ -26,4 +26,4 @@ faults:
   - {at: 2254ms, do: {power-loss: {node: broker-1, keep: by-seed}}}
   - {at: 1858ms, do: {shutdown: "leader(orders/0)"}, for: 789ms}
   - {at: 4768ms, do: {cut: [controller-1, broker-3]}, until: {group.rebalanced: {}}}
-expect: {}
+expect: {guarantee: none}

@@ -20,4 +20,4 @@ faults:
   - {when: {message.delivered: {api: Produce, kind: response, to: shop}}, do: lose}
   - {at: 2531ms, do: {disk.full: {node: broker-2}}, for: 1023ms}
   - {when: {message.delivered: {api: Produce, kind: request, from: shop}}, do: {answer: NOT_ENOUGH_REPLICAS}}
-expect: {}
+expect: {guarantee: none}

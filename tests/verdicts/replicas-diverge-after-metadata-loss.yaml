@@ -29,4 +29,4 @@ faults:
   - {when: {node.started: {}, nth: 2}, do: {pause: "leader(mails/0)"}, for: 8886ms}
   - {at: 6789ms, do: {shutdown: broker-1}, until: {broker.fenced: {}}}
   - {at: 5505ms, do: {shutdown: standby(1)}, for: 12968ms}
-expect: {}
+expect: {guarantee: none}

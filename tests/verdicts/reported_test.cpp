@@ -116,7 +116,7 @@ TEST(ReportedVerdicts, a_lost_record_counts_once_however_many_duplicates_it_has)
 TEST(ReportedVerdicts, a_consumer_that_stops_on_its_own_misconfiguration_is_no_defect) {
     const JudgedRun run = reported("assignor-changed-in-a-rollout");
     EXPECT_EQ(run.json["verdict"], "as-expected");
-    EXPECT_THAT(run.text(), HasSubstr("stopped after INCONSISTENT_GROUP_PROTOCOL"));
+    EXPECT_THAT(run.text(), HasSubstr("stopped with INCONSISTENT_GROUP_PROTOCOL"));
     EXPECT_EQ(run.check("unseen")["status"], "not-judged");
 }
 

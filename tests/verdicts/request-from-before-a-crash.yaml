@@ -15,4 +15,4 @@ faults:
   - {at: 1500ms, do: {crash: "follower(orders/0, 1)"}, for: ever}
   - {at: 2300ms, do: {power-loss: shop}, for: ever}
   - {at: 4700ms, do: {start: shop}}
-expect: {}
+expect: {guarantee: none}

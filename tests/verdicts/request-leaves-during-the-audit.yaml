@@ -24,4 +24,4 @@ clients:
 faults:
   - {at: 883ms, do: {crash: broker-2}}
   - {at: 58591ms, do: {start: broker-2}}
-expect: {}
+expect: {guarantee: none}

@@ -14,4 +14,4 @@ clients:
       commit: {when: stored, rescan: true}
 faults:
   - {at: 4s, do: {crash: stats}, for: 1s}
-expect: {processed: 5, sent: 7}
+expect: {guarantee: none, processed: 5, sent: 7}

@@ -13,4 +13,4 @@ faults:
   - {at: 5.883s, do: {crash: broker-1}, for: 9.509s}
   - {at: 5.933s, do: {wipe: broker-1}}
   - {at: 2.641s, do: {crash: shop}}
-expect: {}
+expect: {guarantee: none}

@@ -24,4 +24,4 @@ faults:
   - {at: 11023ms, do: {reset-offsets: {group: billing, topic: orders, to: latest}}}
   - {at: 12023ms, do: {scale: {client: billing, instances: 2}}}
   - {at: 2166ms, do: {partition: [[broker-1], [controller-1, broker-2, broker-3, broker-4]]}, for: 46777ms}
-expect: {}
+expect: {guarantee: none}

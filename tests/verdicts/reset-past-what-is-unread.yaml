@@ -11,4 +11,4 @@ clients:
     process: {effect: charge}
 faults:
   - {at: 6s, do: {reset-offsets: {group: billing, topic: orders, to: 1s}}}
-expect: {}
+expect: {guarantee: none}

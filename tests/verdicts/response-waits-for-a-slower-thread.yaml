@@ -17,4 +17,4 @@ clients:
 faults:
   - {when: {hw.advanced: {}}, do: {shutdown: "leader(orders/0)"}, for: 10ms}
   - {when: {message.sent: {api: InitProducerId, kind: request, from: shop}}, do: {hold: {}}, for: 200ms}
-expect: {}
+expect: {guarantee: none}

@@ -36,4 +36,4 @@ faults:
   - {at: 5401ms, do: {crash: billing}}
   - {at: 20720ms, do: {start: billing}}
   - {at: 7141ms, do: {shutdown: [controller(), standby(1)]}, for: 9186ms}
-expect: {}
+expect: {guarantee: none}

@@ -30,4 +30,4 @@ faults:
   - {at: 2152ms, do: {hold: {api: Fetch, kind: response, from: controller-1, to: broker-3}}, for: 2442ms}
   - {at: 2152ms, do: {elect: {partition: orders/2}}}
   - {when: {message.delivered: {api: Produce, kind: response, to: shop}, nth: 14}, do: lose}
-expect: {}
+expect: {guarantee: none}

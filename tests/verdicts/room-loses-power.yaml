@@ -6,4 +6,4 @@ clients:
   shop: {producer: {acks: all}, send: {topic: orders, count: 50, every: 10ms}}
 faults:
   - {at: 2s, do: {power-loss: brokers}, for: 2s}
-expect: {}
+expect: {guarantee: none}

@@ -3,7 +3,8 @@
 
 #include "sim/judge/guarantee/exceptions.h"
 #include "sim/judge/guarantee/requirements.h"
-#include "sim/scenario/guarantee_checks.h"
+#include "sim/judge/verdict/record_rules.h"
+#include "sim/scenario/guarantees.h"
 #include "tests/support/paths.h"
 
 #include <fmt/ranges.h>
@@ -45,9 +46,32 @@ TEST(RulePages, list_the_requirements_of_each_check_and_guarantee) {
                             lines.empty() ? "It is guaranteed in any configuration.\n" : lines);
     };
     for (const CheckInfo& info : check_table) add(info.name, {info.check}, false);
-    for (const std::string_view name : {"at-least-once", "at-most-once", "key-order"})
-        add(name, scenario::checks_of(name), true);
+    using enum scenario::Guarantee;
+    for (const scenario::Guarantee one : {at_least_once, at_most_once, key_order})
+        add(to_string(one), checks_of(one), true);
     expect_page(path, page);
+}
+
+TEST(RulePages, have_the_table_of_the_verdict_on_records) {
+    using enum scenario::Guarantee;
+    const std::string path = source_path("docs/reference/checks.md");
+    std::string page = read_page(path);
+    std::string table = "| The record was | Ruled out by | Accepted by |\n| --- | --- | --- |\n";
+    const std::size_t start = page.find(table);
+    ASSERT_NE(start, std::string::npos);
+    for (const RecordRule& rule : record_rules()) {
+        std::vector<std::string> asking, accepting;
+        for (const auto one : {at_least_once, at_most_once, effectively_once, exactly_once,
+                               latest_value, key_order, total_order})
+            if (is_asked_by(rule, one)) asking.push_back(fmt::format("`{}`", to_string(one)));
+        if (asking.size() == 7) asking = {"all but `none`"};
+        accepting.reserve(rule.accepted_by.size());
+        for (const std::string_view key : rule.accepted_by)
+            accepting.push_back(fmt::format("`{}`", key));
+        table += fmt::format("| {} | {} | {} |\n", rule.what, fmt::join(asking, ", "),
+                             fmt::join(accepting, ", "));
+    }
+    expect_page(path, page.replace(start, page.find("\n\n", start) + 1 - start, table));
 }
 
 std::string facts_of(const GuaranteeException& row) {

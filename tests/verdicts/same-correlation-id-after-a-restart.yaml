@@ -22,4 +22,4 @@ faults:
   - {at: 1987ms, do: {elect: {partition: orders/3}}}
   - {after: {offsets.committed: {}, by: 5000ms}, do: {one.of: [{crash: "leader(orders/3)"}, {pause: billing}]}}
   - {when: {record.sent: {node: shop}, nth: 7}, do: {crash: shop}, for: 394ms}
-expect: {}
+expect: {guarantee: none}

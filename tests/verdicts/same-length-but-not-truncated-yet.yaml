@@ -14,4 +14,4 @@ faults:
   - {at: 7.435s, do: {cut: [broker-2, broker-3]}}
   - {at: 7.435s, do: {cut: [broker-2, broker-1]}}
   - {at: 9.235s, do: {power-loss: {node: broker-2}}, for: 1.686s}
-expect: {}
+expect: {guarantee: none}

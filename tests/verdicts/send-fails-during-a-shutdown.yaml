@@ -11,4 +11,4 @@ clients:
 faults:
   - {at: 8ms, do: {shutdown: shop}}
   - {when: {message.delivered: {api: Produce}}, do: {answer: {error: NOT_ENOUGH_REPLICAS}}}
-expect: {}
+expect: {guarantee: none}

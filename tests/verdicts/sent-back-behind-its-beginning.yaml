@@ -14,4 +14,4 @@ faults:
   - {at: 7.418s, do: {scale: {client: mailer, instances: 0}}}
   - {at: 9.418s, do: {reset-offsets: {group: mailer, topic: orders, to: 1s}}}
   - {at: 10.418s, do: {scale: {client: mailer, instances: 1}}}
-expect: {}
+expect: {guarantee: none}

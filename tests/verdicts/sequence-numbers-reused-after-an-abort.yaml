@@ -34,4 +34,4 @@ clients:
 faults:
   - {when: {message.sent: {api: Produce, kind: request}}, do: {answer: INVALID_RECORD}}
   - {at: 4150ms, do: {isolate: broker-2}, for: 200ms}
-expect: {}
+expect: {guarantee: none}

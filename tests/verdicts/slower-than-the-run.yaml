@@ -8,4 +8,4 @@ clients:
     consumer: {group.id: billing, auto.offset.reset: earliest, max.poll.records: 10}
     subscribe: orders
     process: {takes: 500ms, effect: charge}
-expect: {}
+expect: {guarantee: none}

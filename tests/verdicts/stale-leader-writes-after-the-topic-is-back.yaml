@@ -18,4 +18,4 @@ faults:
   - {at: 1244ms, do: {cut: [broker-2, broker-1]}, for: 6210ms}
   - {at: 3044ms, do: {isolate: broker-2}, for: 3124ms}
   - {at: 2321ms, do: {crash-at: {node: broker-3, operation: 2, applied: none}}, for: 9109ms}
-expect: {}
+expect: {guarantee: none}

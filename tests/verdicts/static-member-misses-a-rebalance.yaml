@@ -24,4 +24,4 @@ faults:
   - {at: 10.354s, do: {shutdown: broker-3}}
   - {at: 3.307s, do: {disk.corrupt: {node: broker-3, partition: mails/0, offset: 1}}}
   - {when: {message.delivered: {api: SyncGroup}}, do: hold}
-expect: {}
+expect: {guarantee: none}

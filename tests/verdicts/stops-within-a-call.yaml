@@ -8,4 +8,4 @@ clients:
     on.failure: stop
 faults:
   - {at: 100ms, do: {pause: shop}, for: 300s}
-expect: {}
+expect: {guarantee: none}

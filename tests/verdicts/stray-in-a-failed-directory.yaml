@@ -24,4 +24,4 @@ faults:
   - {at: 1019ms, do: {crash-at: {node: broker-1, operation: 1, applied: whole}}, for: 7470ms}
   - {at: 3439ms, do: {delete-topic: payments}}
   - {at: 703ms, do: {disk.error: {node: broker-3, nth: 18, operation: read}}, for: 7674ms}
-expect: {}
+expect: {guarantee: none}

@@ -34,4 +34,4 @@ faults:
   - {when: {message.sent: {api: Produce, kind: response}, nth: 5}, do: {answer: NOT_LEADER_OR_FOLLOWER}}
   - {when: {message.sent: {api: Produce, kind: request}}, do: {lose: {notice: silence}}}
   - {at: 1000ms, do: {crash-at: {node: broker-4, operation: 1, applied: part}}, for: 6200ms}
-expect: {}
+expect: {guarantee: none}

@@ -26,6 +26,7 @@ faults:
   - {at: 9s, do: {crash: billing}, for: 1s}
   - {at: 9s, do: {crash: broker-1}, for: 5s}
 expect:
+  guarantee: none
   acked: 302
   lost-acked: 0
   processed: "<= 200"

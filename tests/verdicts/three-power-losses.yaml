@@ -8,4 +8,4 @@ faults:
   - {at: 2s, do: {power-loss: {node: broker-1, keep: by-seed}}, for: 2s}
   - {at: 2s, do: {power-loss: {node: broker-2, keep: by-seed}}, for: 2s}
   - {at: 2s, do: {power-loss: {node: broker-3, keep: by-seed}}, for: 2s}
-expect: {acked: 50}
+expect: {guarantee: none, acked: 50}

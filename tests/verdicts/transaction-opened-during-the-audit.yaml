@@ -41,4 +41,4 @@ faults:
   - {when: {message.sent: {api: AddPartitionsToTxn, kind: request}}, do: {delay: 35s}}
   - {when: {message.sent: {api: OffsetCommit, kind: response}}, do: lose}
   - {when: {record.processed: {}, nth: 6}, do: {pause: stats}, for: 6128ms}
-expect: {}
+expect: {aborted-read: 160}

@@ -31,4 +31,4 @@ clients:
 faults:
   - {at: 463ms, do: {crash: broker-1}, for: ever}
   - {when: {message.sent: {api: WriteTxnMarkers, kind: response}, nth: 4}, do: {delay: 35s}}
-expect: {}
+expect: {guarantee: none}

@@ -18,4 +18,4 @@ clients:
       sink: {sqlite: payments}
 faults:
   - {at: 2.188s, do: {delete-topic: orders}}
-expect: {}
+expect: {guarantee: none}

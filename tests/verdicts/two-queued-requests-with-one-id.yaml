@@ -18,4 +18,4 @@ faults:
   - {when: {message.sent: {}}, do: {disk.stall: broker-1}, for: 12.621s}
   - {at: 1.315s, do: {power-loss: {node: app}}}
   - {at: 1.615s, do: {start: app}}
-expect: {}
+expect: {guarantee: none}

@@ -13,4 +13,4 @@ clients:
 faults:
   - {at: 5s, do: {one.of: [{crash: broker-1}, {crash: broker-2}]}, for: 10s}
   - {at: 14s, do: {crash: brokers}, for: 5s}
-expect: {}
+expect: {guarantee: none}

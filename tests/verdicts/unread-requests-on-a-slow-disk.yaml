@@ -20,4 +20,4 @@ faults:
   - {at: 477ms, do: {disk.flush: broker-1}}
   - {when: {record.appended: {}, nth: 3}, do: {one.of: [{crash: broker-1}, {pause: shop}]}, for: 11844ms}
   - {when: {message.delivered: {api: Produce, kind: request, from: shop}}, do: lose}
-expect: {}
+expect: {guarantee: none}

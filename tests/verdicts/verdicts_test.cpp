@@ -1,6 +1,7 @@
 // Scenarios of this folder, each the smallest of its kind that once got a false verdict. A first
 // line `# vacuous` names another verdict than as-expected, `# seeds 1..20` more than the file's
-// own.
+// own. Those that harm records on purpose have `guarantee: none`, so that each check is judged by
+// what the settings guarantee.
 
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
@@ -49,7 +50,7 @@ void expect_verdict(const Judged& judged, const std::string& name,
     const Report report = run.report();
     EXPECT_EQ(to_string(report.verdict), judged.verdict)
         << name << " with seed " << report.seed << "\n"
-        << to_text(report, "en", false, false);
+        << to_text(report, "en", false, true);
 }
 
 TEST(Verdicts, of_scenarios_that_once_got_a_false_one) {

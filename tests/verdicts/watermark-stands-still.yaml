@@ -9,4 +9,4 @@ clients:
     send: {topic: orders, count: 20, every: 1s}
 faults:
   - {after: {hw.advanced: {node: broker-2, partition: orders/0}, nth: 5, by: 20ms}, do: {pause: broker-2}, for: ever}
-expect: {}
+expect: {guarantee: none}

@@ -14,4 +14,4 @@ faults:
   - {at: 15.398s, do: {wipe: broker-2}}
   - {at: 4.308s, do: {power-loss: {node: broker-1}}}
   - {at: 10.788s, do: {start: broker-1}}
-expect: {}
+expect: {guarantee: none}

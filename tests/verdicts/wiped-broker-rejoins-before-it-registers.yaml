@@ -19,7 +19,7 @@ clients:
     instances: 2
     consumer: {group.id: mailer, auto.offset.reset: earliest, metadata.max.age.ms: 2000, partition.assignment.strategy: cooperative-sticky}
     subscribe: orders
-    process: {takes: 100ms, effect: charge, sink: {sqlite: payments}}
+    process: {takes: 100ms, effect: charge, sink: {sqlite: payments-2}}
   stats:
     instances: 2
     consumer: {group.id: stats, auto.offset.reset: earliest}
@@ -29,4 +29,4 @@ faults:
   - {at: 2495ms, do: {crash: broker-1}, for: 110ms}
   - {at: 2545ms, do: {wipe: broker-1}}
   - {after: {isr.expanded: {}, by: 10ms}, do: {power-loss: {node: broker-2}}, for: 35785ms}
-expect: {}
+expect: {guarantee: none}

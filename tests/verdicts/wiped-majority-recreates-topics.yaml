@@ -28,4 +28,4 @@ faults:
   - {when: {message.sent: {api: Metadata, kind: response, to: shop}}, do: lose}
   - {at: 3549ms, do: {pause: controller()}, for: 14548ms}
   - {at: 8549ms, do: {isolate: controller()}, for: 9548ms}
-expect: {}
+expect: {guarantee: none}

@@ -41,4 +41,4 @@ faults:
   - {at: 6602ms, do: {isolate: controller()}, for: 13419ms}
   - {at: 1052ms, do: {reassign: {partition: orders/0, replicas: [1, 3, 2]}}}
   - {when: {reassignment.started: {}}, do: {reassign: {partition: orders/0, cancel: true}}}
-expect: {}
+expect: {guarantee: none}

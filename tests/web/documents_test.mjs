@@ -52,13 +52,51 @@ await runTests(site, {
       await page.keyboard.press('ArrowLeft')
       await page.keyboard.type(', retr', { delay: 30 })
       await page.locator('.cm-completionInfo', { hasText: 'How often a batch' }).waitFor()
-      await button(page, /^Line 17/).waitFor()
+      await button(page, /^Line 17.*"retr"/).waitFor()
       await shoot(page, 'text')
+      // CodeMirror ignores Enter for 75 ms after its list has changed.
+      await page.waitForTimeout(300)
       await page.keyboard.press('Enter')
       await page.keyboard.type('3')
       await button(page, /^Line 17/).waitFor({ state: 'detached' })
       await press(page, 'button:undo')
       await page.locator('.cm-line', { hasText: 'retries' }).waitFor({ state: 'detached' })
+    }),
+
+  'a file with a mistake opens at it, and typing survives a reload and another page': () =>
+    site.visit('', laptop, async page => {
+      await entity(page, 'node:broker-1').waitFor()
+      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Open…').click()])
+      await chooser.setFiles(`${root}/tests/inputs/files/edited/bad.yaml`)
+      await button(page, /^Line 16/).waitFor()
+      await shoot(page, 'mistake')
+      await page.keyboard.type('very ')
+      const typed = page.locator('.cm-line', { hasText: 'linger.ms: very fast' })
+      await page.reload()
+      await typed.waitFor()
+      await page.getByRole('link', { name: 'Library' }).click()
+      await page.getByRole('heading', { name: 'Library' }).waitFor()
+      await page.goBack()
+      await typed.waitFor()
+      await button(page, /^Line 16/).click()
+      await page.keyboard.press('Shift+End')
+      await page.keyboard.type('0')
+      await entity(page, 'node:billing').waitFor()
+    }),
+
+  'a generated text does not replace the one with comments': () =>
+    site.visit('#text=' + zlib.deflateRawSync(`# Mine.
+scenario: calm
+title: Calm
+cluster: {topics: {orders: {}}}
+clients: {shop: {producer: {}, send: {topic: orders, count: 4}}}
+expect: {}`).toString('base64url'), laptop, async page => {
+      await entity(page, 'node:shop').waitFor()
+      const before = page.url()
+      await button(page, 'Keep the cluster running').click()
+      await page.waitForURL(url => url.href !== before)
+      await page.goBack()
+      assert.equal(page.url(), before)
     }),
 
   'a record is found by its value, on a phone too': () => site.visit(link, phone, async page => {
@@ -83,7 +121,14 @@ expect: {}`).toString('base64url'), laptop, async page => {
       await button(page, 'Stop').click()
       await page.locator('.search td button').first().click()
       await page.locator('.cause').waitFor()
-      await page.getByText('Before the last change').waitFor()
       await shoot(page, 'search')
+      await button(page, 'Apply and replay').click()
+      await page.getByText('Before the last change').waitFor()
+      await page.waitForFunction(() => localStorage.getItem('brokerscope.continued')?.includes('acks: all'))
+      await button(page, 'Back to your scenario').click()
+      await button(page, 'Back to your scenario').waitFor({ state: 'detached' })
+      await button(page, 'Edit').click()
+      assert.equal(await page.getByLabel('Producer shop: acks').inputValue(), 'all')
+      assert.equal(await page.getByLabel('Producer shop: count').inputValue(), '4')
     }),
 })

@@ -86,7 +86,7 @@ await runTests(site, {
       await button(page, 'Side by side').click()
       await button(page, 'End the comparison').click()
       await button(page, 'Apply and replay').click()
-      await page.locator('.applied', { hasText: /lost-acked goes from \d+ to 0/ }).waitFor()
+      await page.locator('.applied', { hasText: /Same faults: / }).waitFor()
       assert.equal(await page.getByText(/acknowledged records? lost/).count(), 0)
     }),
 
@@ -138,7 +138,7 @@ await runTests(site, {
     }),
 
   'without the Qt program, `gui` opens a trace in the browser': async () => {
-    const hash = hashOf(brokerscope('run', 'dup-lost-response', '--trace', '我的 run.trace'))
+    const hash = hashOf(brokerscope('run', '-v', 'dup-lost-response', '--trace', '我的 run.trace'))
     fs.copyFileSync(program, path.join(scratch, 'alone'))
     const env = { ...process.env, BROWSER: 'true', BROKERSCOPE_WEB: path.join(root, 'build/web/app') }
     const server = spawn('./alone', ['gui', '我的 run.trace'], { cwd: scratch, env })
@@ -171,6 +171,11 @@ await runTests(site, {
       await shoot(page, 'audit-report-phone')
       await tap(button(page, 'Watch loss-one-broker'))
       await page.locator('.cause').waitFor()
-      assert.match(await page.locator('.problems').textContent(), /was acknowledged to .* but cannot be read from/)
+      assert.match(await page.locator('.problems').textContent(), /was acknowledged, and then lost/)
+      await page.goBack()
+      await page.getByLabel('File content').fill('acks=0')
+      await page.locator('iframe').waitFor({ state: 'detached' })
+      await page.reload()
+      assert.equal(await page.getByLabel('File content').inputValue(), 'acks=0')
     }),
 })

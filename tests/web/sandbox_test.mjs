@@ -46,10 +46,11 @@ await runTests(site, {
       await described(page, 'button:score:lost', lost)
       await shoot(page, 'sandbox-loss-phone-dark')
       await press(page, 'button:explain')
-      await callout(page, 'Cause: a power loss on broker')
+      await callout(page, 'before the record was replicated')
       await shoot(page, 'walkthrough-phone-dark')
       await press(page, 'button:trace')
-      assert.match(await page.locator('.cause').textContent(), /power loss on broker/i)
+      assert.match(await page.locator('.cause').textContent(), /before the record was replicated/)
+      await page.locator('aside').getByText(/broker-\d loses power/).first().waitFor()
       await described(page, 'button:score:lost', lost)
       await assertFits(page)
       await shoot(page, 'explain-phone-dark')
@@ -166,6 +167,7 @@ await runTests(site, {
       await page.goto(`${site.url}#lesson=when-is-it-safe&step=6`)
       await page.getByText(/^Step 6 of/).waitFor()
       await button(page, 'Edit').click()
+      await page.locator('.entry', { hasText: 'Continue anyway' }).click()
       await entity(page, 'button:find').waitFor()
       await described(page, 'node:broker-1', /crashed/)
       await press(page, 'button:other')
@@ -197,13 +199,17 @@ await runTests(site, {
     await site.visit(link, desktop, page => described(page, 'node:broker-2', /crashed/))
   },
 
-  'looking at a link leaves the own sandbox as it was': () => site.visit('', laptop, async page => {
+  'changing the sandbox of a link leaves the own sandbox as it was': () => site.visit('', laptop, async page => {
     const link = await sharedLink(page)
     await page.keyboard.press('Escape')
     await press(page, 'button:brokers:+')
     await entity(page, 'node:broker-3').waitFor()
     await page.goto(link)
     await entity(page, 'node:broker-3').waitFor({ state: 'detached' })
+    await press(page, 'button:consumers:+')
+    await page.waitForURL(url => url.href !== link)
+    await page.reload()
+    await entity(page, 'node:consumer-2').waitFor()
     await page.getByRole('link', { name: 'Sandbox' }).click()
     await entity(page, 'node:broker-3').waitFor({ timeout: 30_000 })
   }),

@@ -184,7 +184,7 @@ void ProblemsPanel::runFix(bool compares) {
         [run = problems_->recording(), fix](const JobControl& control) {
             return sim::run_with_fix(*run, fix, control.asker());
         },
-        [this, compares, name = fix.name, settings = fix.settings, result = fix.result,
+        [this, compares, name = fix.name, settings = fix.settings, result = diagnosis->result,
          start = problems_->replay_start(),
          landmarks = problems_->landmarks()](const RecordingPtr& fixed) {
             job_ = 0;

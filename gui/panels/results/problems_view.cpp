@@ -8,6 +8,7 @@
 #include "sim/judge/view/records/program_account.h"
 #include "sim/picture/scene/timeline/timeline.h"
 #include "sim/screen/problems/problem_words.h"
+#include "sim/tell/report/account_text.h"
 
 #include <QApplication>
 #include <QGridLayout>
@@ -139,8 +140,7 @@ void ProblemsPanel::addDetails(QBoxLayout& column, const sim::ListedProblem& pro
     const sim::Diagnosis* diagnosis = problems_ ? problems_->diagnosis() : nullptr;
     if (problems_) addParagraph(column, toQt(problems_->headline()), u"headline"_s);
     if (diagnosis != nullptr) {
-        addParagraph(column, workspace_.say("Cause: {}", toQt(diagnosis->cause)), u"cause"_s)
-            ->setHidden(diagnosis->cause.empty());
+        addParagraph(column, toQt(diagnosis->cause), u"cause"_s);
         addSteps(column, *diagnosis);
     }
     if (QWidget* card = job_ != 0 ? progressCard() : fixCard(); card != nullptr && was_pinned_)
@@ -148,7 +148,6 @@ void ProblemsPanel::addDetails(QBoxLayout& column, const sim::ListedProblem& pro
     else if (card != nullptr)
         column.addWidget(card);
     addRecords(column);
-    addParagraph(column, toQt(names_in_report(problem)), u"quiet"_s);
     if (problem.question.check == sim::crash_test_check) return;
     column.addWidget(panelButton(
         u"link"_s, workspace_.say("All reruns and Kafka's logs"),
@@ -203,9 +202,9 @@ void ProblemsPanel::addRecords(QBoxLayout& column) {
     cells->setContentsMargins(grid, 0, grid, 0);
     column.addLayout(cells);
     for (int i = 0; const std::string& record : records) {
-        QPushButton* button =
-            panelButton(u"record-"_s + toQt(record), literalMenuText(toQt(record)),
-                        [this, problem = problems_->chosen(), record] { choose(problem, record); });
+        QPushButton* button = panelButton(
+            u"record-"_s + toQt(record), literalMenuText(toQt(problems_->label_of(record))),
+            [this, problem = problems_->chosen(), record] { choose(problem, record); });
         button->setProperty("kind", u"record"_s);
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
         cells->addWidget(button, i / columns, i % columns);
@@ -236,7 +235,8 @@ QWidget* ProblemsPanel::fixCard() {
     const auto [card, rows] = panelCard();
     addParagraph(*rows, workspace_.say("Fix"), u"title"_s);
     addParagraph(*rows, toQt(diagnosis->advice), u"advice"_s);
-    if (diagnosis->fix) addParagraph(*rows, toQt(diagnosis->fix->result), u"quiet"_s);
+    addParagraph(*rows, toQt(diagnosis->result), u"quiet"_s);
+    addParagraph(*rows, toQt(diagnosis->caveats), u"quiet"_s);
     auto* buttons = new QHBoxLayout;
     buttons->setContentsMargins(grid, 0, grid, 0);
     rows->addLayout(buttons);
@@ -269,6 +269,8 @@ void ProblemsPanel::addSummary(QBoxLayout& column) {
     if (!is_open) return;
     if (run.report().verdict != sim::RunVerdict::as_expected)
         addParagraph(column, toQt(to_line(run.report(), language)), u"title"_s);
+    if (!run.report().accepting.empty())
+        addParagraph(column, toQt(accepting_text(run.report().accepting, language)), u"quiet"_s);
     // It describes the scenario as it was written.
     if (workspace_.currentBranch() == 0)
         addParagraph(column, toQt(run.scenario().summary.in(language)));

@@ -38,6 +38,7 @@ SearchPanel::SearchPanel(Workspace& workspace, QWidget* parent)
       guarantee_(new ChoiceBox(this)),
       models_(new ChoiceBox(this)),
       button_(new QPushButton(this)),
+      back_(new QPushButton(this)),
       progress_(new QProgressBar(this)),
       headline_(wrapped({}, u"title"_s, this)),
       details_(wrapped({}, u"quiet"_s, this)),
@@ -63,7 +64,7 @@ SearchPanel::SearchPanel(Workspace& workspace, QWidget* parent)
 
     auto* top = new QHBoxLayout;
     top->addWidget(headline_, 1);
-    for (QWidget* control : std::initializer_list<QWidget*>{guarantee_, models_, button_})
+    for (QWidget* control : std::initializer_list<QWidget*>{back_, guarantee_, models_, button_})
         top->addWidget(control);
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(2 * grid, grid / 2, 2 * grid, 0);
@@ -74,6 +75,8 @@ SearchPanel::SearchPanel(Workspace& workspace, QWidget* parent)
     rows->addWidget(table_, 1);
 
     connect(button_, &QPushButton::clicked, this, [this] { job_ != 0 ? stop() : start(); });
+    back_->setObjectName(u"leaveView"_s);
+    connect(back_, &QPushButton::clicked, this, &SearchPanel::subjectWanted);
     connect(&workspace_, &Workspace::opened, this, &SearchPanel::forget);
     connect(&workspace_, &Workspace::branchChanged, this, &SearchPanel::refresh);
     for (const auto signal : {&Workspace::languageChanged, &Workspace::themeChanged})
@@ -131,10 +134,12 @@ void SearchPanel::start() {
         toQt(workspace_.branches().at(static_cast<std::size_t>(workspace_.currentBranch())).name);
     status_ = workspace_.say("Listing the protocol steps…");
     job_ = workspace_.engine().postAside(
-        [run = workspace_.sharedRecording(), question,
+        [run = workspace_.sharedRecording(), document = workspace_.document(), question,
          language = workspace_.language()](const JobControl& control) {
-            return caught(
-                [&] { return sim::RunSearch::start(*run, question, language, control.asker()); });
+            return caught([&] {
+                return sim::RunSearch::start(*run, document.get(), question, language,
+                                             control.asker());
+            });
         },
         [this](std::expected<sim::RunSearch, std::string> started) {
             job_ = 0;
@@ -191,6 +196,9 @@ void SearchPanel::refresh() {
     button_->setText(workspace_.say(job_ != 0 ? msg("Stop")
                                     : report_ ? msg("Search again")
                                               : msg("Search")));
+    const auto document = workspace_.isOpen() ? workspace_.document() : nullptr;
+    back_->setText(workspace_.say("Back to your scenario"));
+    back_->setVisible(document != nullptr && document->subject != nullptr);
     progress_->setVisible(job_ != 0);
     progress_->setRange(0, status_.isEmpty() ? 1000 : 0);
     progress_->setValue(report_ ? qRound(report_->part * 1000) : 0);

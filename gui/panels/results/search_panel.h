@@ -26,6 +26,8 @@ public:
 Q_SIGNALS:
     /// The text of a scenario.
     void minimized(const std::string& text);
+    /// The user's own document, instead of its minimized run.
+    void subjectWanted();
 
 private:
     void start();
@@ -41,6 +43,7 @@ private:
     QComboBox* guarantee_;
     QComboBox* models_;
     QPushButton* button_;
+    QPushButton* back_;
     QProgressBar* progress_;
     QLabel* headline_;
     QLabel* details_;

@@ -98,7 +98,7 @@ QString storyHtml(const sim::Explanation& explanation, const sim::scene::Theme& 
                   std::string_view language) {
     namespace title = sim::narrative::title;
     Html html(theme, language);
-    html.headline(explanation.headline);
+    html.headline(explanation.answer.headline);
     if (!explanation.account.empty()) html.paragraph(explanation.account);
     html.labeled(title::cause, explanation.cause);
     html.labeled(title::fix, explanation.fix);

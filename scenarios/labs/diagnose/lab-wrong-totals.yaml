@@ -31,11 +31,11 @@ variants:
   - name: case-4
     title: *title
     faults: [{when: {record.sent: {record: shop/3}}, do: {pause: [broker-2, broker-3]}, for: 2s}, {when: {record.sent: {record: shop/6}}, do: {crash: broker-1}, for: 20s}]
-    expect: {}
+    expect: {lost-acked: 2}
   - name: case-5
     title: *title
     faults: [{when: {message.sent: {api: Produce, kind: request}, nth: 4}, do: {answer: INVALID_RECORD}}]
-    expect: {}
+    expect: {failed: 1}
 lesson:
   title: *title
   question: {en: "Where were orders lost or duplicated?", zh: "订单是在哪里丢失或重复的？"}

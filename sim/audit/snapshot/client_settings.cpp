@@ -137,7 +137,7 @@ Properties jaas_options(std::string_view line) {
 }  // namespace
 
 std::expected<ClientSettings, std::string> read_client_settings(const std::string& path) {
-    const auto bytes = read_input_file(path, config_files::config_size_max + 1);
+    const auto bytes = read_input_start(path, config_files::config_size_max + 1);
     if (!bytes) return std::unexpected(bytes.error());
     const config_files::Document document(path, *bytes, "client.properties");
     if (document.error) return std::unexpected(document.error->message);

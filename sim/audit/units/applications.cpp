@@ -75,22 +75,16 @@ std::vector<NamedReading> clients_with(Project& project, const PropertySources& 
     return clients;
 }
 
-/// A folder is audited with every profile. Named files have the profiles that they activate or are
-/// named after.
+/// Any profile may be the one in production, so each is audited unless the user has chosen.
 void read_profiles(Project& project, Service& service) {
     const PropertySources sources(project, service.files);
     const Profiles usual = sources.usual_profiles({});
-    const auto is_client = [](const NamedReading& one) { return one.reading.file.has_clients(); };
     const bool is_chosen = !project.options.read.profiles.empty();
-    const bool only_by_name = project.is_named(sources.main().path) &&
-                              !sources.has_unknown_profile() &&
-                              std::ranges::any_of(clients_with(project, sources, usual), is_client);
-    std::set<Profiles> choices =
-        is_chosen ? std::set<Profiles>{} : sources.other_profiles(only_by_name);
+    const std::set<Profiles> all = sources.other_profiles();
+    std::set<Profiles> choices = is_chosen ? std::set<Profiles>{} : all;
     choices.insert(usual);
     std::vector<std::string> skipped;
     // A chosen profile that no file has may be misspelled.
-    const std::set<Profiles> all = sources.other_profiles(false);
     const bool is_found = is_chosen && std::ranges::any_of(usual, [&](const std::string& one) {
                               return all.contains({one});
                           });

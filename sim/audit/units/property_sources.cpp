@@ -143,11 +143,10 @@ std::vector<std::string> PropertySources::usual_profiles(const Entries& environm
     return is_quarkus_ ? std::vector<std::string>{"prod"} : std::vector<std::string>{};
 }
 
-std::set<std::vector<std::string>> PropertySources::other_profiles(bool only_by_name) const {
+std::set<std::vector<std::string>> PropertySources::other_profiles() const {
     std::set<std::vector<std::string>> choices;
     for (const Document* file : files_) {
         if (!profile_of(*file).empty()) choices.insert({profile_of(*file)});
-        if (only_by_name) continue;
         for (const Entries& document : file->entries) {
             const std::string condition = condition_of(document);
             std::vector<std::string> together;
@@ -234,11 +233,6 @@ Entries properties_of(Project& project, const Container& container) {
                 std::back_inserter(entries));
     add_options(container.command, "--", entries);
     return entries;
-}
-
-bool PropertySources::has_unknown_profile() const {
-    return usual_profiles({}).empty() &&
-           !property_value(common_entries(), "spring.profiles.active").empty();
 }
 
 }  // namespace brokerscope::sim::config_files

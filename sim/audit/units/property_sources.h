@@ -21,12 +21,8 @@ public:
     bool is_dotnet() const { return main_->name.starts_with("appsettings"); }
     /// The profiles that are active if nobody chooses any.
     std::vector<std::string> usual_profiles(const Entries& environment) const;
-    /// The other choices that the files provide for. With `only_by_name`, those that a file's name
-    /// has.
-    std::set<std::vector<std::string>> other_profiles(bool only_by_name) const;
-
-    /// Whether the active profiles are left to a placeholder without a value.
-    bool has_unknown_profile() const;
+    /// The other choices that the files provide for.
+    std::set<std::vector<std::string>> other_profiles() const;
 
     struct Effective {
         Entries entries;  ///< each key once

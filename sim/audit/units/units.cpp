@@ -13,24 +13,6 @@ namespace {
 
 using Parts = std::vector<Part*>;
 
-/// Parsing is slow, and most files of a repository have nothing to do with Kafka.
-bool is_worth_parsing(const Source& source) {
-    if (source.is_named) return true;
-    const std::string text = lowercase(decode(source.bytes).value_or(""));
-    const std::string_view name = split(source.path, '/').back();
-    if (is_source_code(name))
-        return contains_any(text + lowercase(name), {"kafka", "sarama", "franz-go"});
-    if (ecosystem_of_manifest(name))
-        return contains_any(text, {"kafka", "sarama", "franz-go", "springframework.boot"});
-    return is_kustomization(name) || name == audit_file_name ||
-           contains_any(name,
-                        {"application", "appsettings", "compose", "values", ".tf", "kafka"}) ||
-           contains_any(text,
-                        {"kafka", "bootstrap", "broker", "acks", "offset", "replica", "apiversion",
-                         "connector.class", "process.roles", "idempotence", "unclean", "messaging",
-                         "spring", "auto.commit", "consumerconfig", "::msk::"});
-}
-
 void add_suppressions(const Document& document, std::vector<Suppression>& all) {
     constexpr std::string_view mark = "brokerscope:ignore ";
     if (!document.text.contains(mark)) return;
@@ -173,6 +155,23 @@ std::string errors_of_named(const Project& project, bool has_units) {
 }
 
 }  // namespace
+
+bool is_worth_parsing(const Source& source) {
+    if (source.is_named) return true;
+    const std::string text = lowercase(decode(source.bytes).value_or(""));
+    const std::string_view name = split(source.path, '/').back();
+    if (is_source_code(name))
+        return contains_any(text + lowercase(name), {"kafka", "sarama", "franz-go"});
+    if (ecosystem_of_manifest(name))
+        return contains_any(text, {"kafka", "sarama", "franz-go", "springframework.boot"});
+    return is_kustomization(name) || name == audit_file_name ||
+           contains_any(name,
+                        {"application", "appsettings", "compose", "values", ".tf", "kafka"}) ||
+           contains_any(text,
+                        {"kafka", "bootstrap", "broker", "acks", "offset", "replica", "apiversion",
+                         "connector.class", "process.roles", "idempotence", "unclean", "messaging",
+                         "spring", "auto.commit", "consumerconfig", "::msk::"});
+}
 
 bool may_have_settings(std::string_view path) {
     const std::string lower = "/" + lowercase(path);

@@ -16,6 +16,10 @@ struct Source {
     bool is_named = true;  ///< by the user, and not found in a folder
 };
 
+/// Parsing is slow, and most files of a repository have nothing to do with Kafka. Only the path of
+/// such a file is used.
+bool is_worth_parsing(const Source& source);
+
 inline constexpr std::array<std::string_view, 5> client_libraries{"java", "java-2.8", "librdkafka",
                                                                   "kafkajs", "sarama"};
 

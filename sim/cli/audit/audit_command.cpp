@@ -34,6 +34,7 @@ struct AuditFlags {
     std::string client;
     std::vector<std::string> profiles;
     std::vector<std::string> definitions;
+    bool only_reports = false;
     bool lists = false;
     bool initializes = false;
     audit::AuditOptions options{.workers = workers_of_this_machine()};
@@ -93,15 +94,11 @@ bool save_findings(audit::Scan& scan, const std::string& folder) {
         if (prefixes.contains(prefix)) prefix += fmt::format("{}.", prefixes.size());
         prefixes.insert(prefix);
         for (audit::Finding& finding : one.audit.findings) {
-            const std::string path =
-                (std::filesystem::path(folder) /
-                 ((scan.audits.size() > 1 ? prefix : "") + finding.name() + ".yaml"))
-                    .generic_string();
-            if (finding.scenario_text.empty() || keeps_existing_file(path)) continue;
-            if (write_output_file(path, finding.scenario_text))
-                finding.scenario_path = path;
-            else
-                could_write = false;
+            if (finding.scenario_text.empty()) continue;
+            finding.scenario_path =
+                save_scenario(folder, (scan.audits.size() > 1 ? prefix : "") + finding.name(),
+                              finding.scenario_text);
+            could_write &= !finding.scenario_path.empty();
         }
     }
     return could_write;
@@ -124,7 +121,7 @@ int report_audit(const Common& common, const AuditFlags& flags, audit::Scan& sca
         print(to_json(scan));
     else if (!common.quiet)
         print(to_text(scan, text));
-    if (!scan.required.empty() && scan.holds() != true) {
+    if (!flags.only_reports && scan.holds() != true) {
         if (common.quiet) report_problem(verdict_of(scan));
         is_good = false;
     }
@@ -261,9 +258,10 @@ void add_audit(CLI::App& app, const Common& common, int& exit) {
                         "Fault models, with commas: one-broker, one-rack, network, clients, power, "
                         "operations, errors");
     add_list_option("--require", flags->options.required,
-                    "Exit with 1 unless these guarantees hold")
+                    "The guarantees that must hold (default: at-least-once)")
         ->check(CLI::IsMember(std::vector<std::string>(audit::guarantee_names.begin(),
                                                        audit::guarantee_names.end())));
+    command->add_flag("--report-only", flags->only_reports, "Exit with 0 whatever the audit finds");
     command->add_option("--save", flags->save,
                         "Save a minimal scenario for each finding in this directory");
     command->add_option("--html", flags->html, "Write the report to this file as one HTML page");

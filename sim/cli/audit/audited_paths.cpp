@@ -70,15 +70,13 @@ bool matches_glob(Segments pattern, Segments path) {
 }
 
 std::expected<std::string, std::string> read_settings(const std::string& path) {
-    auto bytes = read_input_file(path, config_files::config_size_max + 1);
+    auto bytes = read_input_start(path, config_files::config_size_max + 1);
     if (!bytes) return std::unexpected(path + ": " + bytes.error());
     return bytes;
 }
 
 bool is_own_report(const std::string& path) {
-    std::error_code ignored;
-    if (std::filesystem::file_size(path, ignored) > 8 * config_files::config_size_max) return false;
-    const std::string start = read_file_to_update(path).value_or("").substr(0, 200);
+    const std::string start = read_start_to_update(path, 200).value_or("");
     return config_files::contains_any(
         start, {"\"brokerscope_baseline\"", "\"brokerscope_snapshot\"", "sarif-2.1.0",
                 "{\n \"files\": ["});
@@ -171,7 +169,9 @@ std::expected<void, std::string> AuditedPaths::add_folder(const std::string& fol
             if (name.ends_with(".json") && is_own_report(folder + name)) continue;
             auto bytes = read_settings(folder + name);
             if (!bytes) return std::unexpected(bytes.error() + "; --exclude skips it");
-            sources.push_back({folder + name, *std::move(bytes), false});
+            config_files::Source source{folder + name, *std::move(bytes), false};
+            if (!is_worth_parsing(source)) std::string().swap(source.bytes);
+            sources.push_back(std::move(source));
         }
     }
     return {};

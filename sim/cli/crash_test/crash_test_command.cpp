@@ -6,6 +6,8 @@
 #include "sim/cli/output_files.h"
 #include "sim/crash_test/first_test_file.h"
 #include "sim/crash_test/report/report.h"
+#include "sim/platform/system.h"
+#include "sim/scenario/config_files/text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -38,6 +40,26 @@ std::vector<std::string> typed_words(const CLI::App& command, const CrashTestFla
     return words;
 }
 
+/// The program also gets our environment and the project's `.env`, and may print them.
+void note_secrets(const CLI::App& command, const CrashTestFlags& flags) {
+    config_files::Secrets& secrets = known_secrets();
+    for (const CLI::Option* option : command.get_options())
+        for (const std::string& value : option->results()) secrets.find_in(value);
+    secrets.find_in(fmt::format("{}", fmt::join(flags.program, " ")));
+    std::vector<std::string> variables = platform::environment_variables();
+    for (const auto* more : {&flags.environment, &flags.program})
+        variables.insert(variables.end(), more->begin(), more->end());
+    const std::string file = (fs::path(flags.file).parent_path() / ".env").generic_string();
+    const std::string text = is_ordinary_file(file) ? read_file_to_update(file).value_or("") : "";
+    secrets.find_in(text);
+    for (const std::string_view line : config_files::tokens(text, "\r\n"))
+        variables.emplace_back(line);
+    for (const std::string_view variable : variables)
+        if (const std::size_t equals = variable.find('=');
+            equals != variable.npos && !variable.substr(0, equals).contains(' '))
+            secrets.add_variable(variable.substr(0, equals), variable.substr(equals + 1));
+}
+
 std::string repeat_command(std::vector<std::string> words, const CrashTestFlags& flags,
                            const crash_test::Spec& spec, bool mirrors_project,
                            const std::string& trial_file) {
@@ -53,6 +75,8 @@ std::string repeat_command(std::vector<std::string> words, const CrashTestFlags&
         if (const std::size_t colon = words[i].find(':');
             words[i - 1] == "--user" && colon != std::string::npos)
             words[i].replace(colon + 1, std::string::npos, "PASSWORD");
+    for (std::size_t i = 1; i < words.size(); ++i)
+        if (words[i - 1] != "--only") words[i] = spec.secrets.hide(words[i]);
     std::ranges::transform(words, words.begin(), core::shell_word);
     std::error_code ignored;
     return fmt::format(
@@ -99,6 +123,7 @@ int crash_test_program(const Common& common, CLI::App& command, CrashTestFlags& 
                            : flags.file + ": add the start command, as in \"run: npm start\"");
         return exit_bad_input;
     }
+    note_secrets(command, flags);
     const auto spec = spec_of(common, flags);
     const auto options = spec ? search_options_of(flags, *spec) : std::nullopt;
     if (!spec || !options) return exit_bad_input;
@@ -108,7 +133,7 @@ int crash_test_program(const Common& common, CLI::App& command, CrashTestFlags& 
         while (write_errors < so_far.write_errors.size())
             report_problem(so_far.write_errors[write_errors++]);
     };
-    const auto result = [&] {
+    auto result = [&] {
         Progress progress(common, "crash-test");
         return crash_test::search(*spec, *options, [&](const crash_test::SearchResult& so_far) {
             files.warn_of_changes();
@@ -130,6 +155,7 @@ int crash_test_program(const Common& common, CLI::App& command, CrashTestFlags& 
     if (!result)
         return was_interrupted() ? exit_interrupted : tell_problem(flags, *spec, result.error());
     report_write_errors(*result);
+    result->shared_files = files.changed();
 
     const crash_test::ReportContext context{
         *spec,

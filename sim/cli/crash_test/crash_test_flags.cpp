@@ -137,8 +137,7 @@ bool CrashTestFlags::read_test_file(CLI::App& command) {
     const auto bytes = read_file(file);
     if (!bytes) return false;
     scenario::Diagnostics problems({file});
-    const Node document =
-        scenario::parse_document(core::as_text(*bytes), 0, problems).value_or(Node{});
+    const Node document = scenario::parse_document(*bytes, 0, problems).value_or(Node{});
     if (problems.empty() &&
         (document.kind != Node::Kind::map || document.find("cluster") != nullptr))
         return reject("--file", file,

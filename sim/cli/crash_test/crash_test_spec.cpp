@@ -1,5 +1,6 @@
 // Checks the options of `crash-test`, and reads the files that they name. See crash_test_flags.h.
 
+#include "core/base/printable.h"
 #include "sim/cli/crash_test/crash_test_flags.h"
 #include "sim/crash_test/placeholders.h"
 #include "sim/crash_test/relay.h"
@@ -77,19 +78,27 @@ bool read_named(const CrashTestFlags& flags, const std::string& option, const Te
     return true;
 }
 
-std::expected<std::string, std::string> read_small_file(const std::string& path) {
-    auto bytes = read_input_file(path, input_bytes_max + 1);
-    if (!bytes) return std::unexpected("cannot read: " + bytes.error());
-    if (bytes->size() > input_bytes_max)
-        return std::unexpected("the file exceeds the limit of 16 MiB");
-    return bytes;
+/// A JSON document that is spread over lines has one record for each element of its array, or else
+/// is one record. Returns them on a line each, and any other text as it is.
+std::string with_one_record_per_line(std::string text) {
+    const auto is_shallow = [](int depth, auto, const auto&) { return depth < 100; };
+    const auto document = nlohmann::ordered_json::parse(text, is_shallow, false);
+    if (!document.is_structured() || text.find('\n') > text.find_last_of("]}")) return text;
+    if (document.is_object()) return document.dump();
+    text.clear();
+    for (const auto& element : document)
+        text += (element.is_string() && !element.get_ref<const std::string&>().contains('\n')
+                     ? element.get<std::string>()
+                     : element.dump()) +
+                "\n";
+    return text;
 }
 
 std::expected<void, std::string> read_lines(const std::string& path, bool is_json,
                                             std::vector<StoredRecord>& into) {
-    const auto bytes = read_small_file(path);
-    if (!bytes) return std::unexpected(bytes.error());
-    std::istringstream lines(scenario::decode_text(*bytes).text);
+    const auto bytes = read_input_file(path, input_bytes_max);
+    if (!bytes) return std::unexpected("cannot read: " + bytes.error());
+    std::istringstream lines(with_one_record_per_line(scenario::decode_text(*bytes).text));
     int number = 0;
     for (std::string line; std::getline(lines, line);) {
         ++number;
@@ -118,8 +127,9 @@ bool add_files(const CrashTestFlags& flags, Spec& spec) {
                 return flags.reject(option, text, read.error());
         }
     for (const std::string& path : flags.templates) {
-        const auto bytes = read_small_file(path);
-        if (!bytes) return flags.reject("--template", path, bytes.error());
+        const auto bytes = read_input_file(path, input_bytes_max);
+        if (!bytes) return flags.reject("--template", path, "cannot read: " + bytes.error());
+        known_secrets().find_in(*bytes);
         if (!spec.templates.emplace(fs::path(path).filename().generic_string(), *bytes).second)
             return flags.reject("--template", path, "another template has the same file name");
     }
@@ -186,8 +196,7 @@ bool add_programs(const CrashTestFlags& flags, Spec& spec) {
 }
 
 /// Three brokers, and the topics that the test names.
-std::optional<LoadedScenario> default_scenario(const CrashTestFlags& flags, const Spec& spec,
-                                               const ScenarioChoice& choice) {
+std::optional<LoadedScenario> default_scenario(const CrashTestFlags& flags, const Spec& spec) {
     std::map<std::string, std::int64_t> partitions;
     for (const crash_test::ResultCheck& check : spec.checks)
         for (const std::string& topic : check.topics()) partitions[topic] = 1;
@@ -218,11 +227,7 @@ clients: {{}}
 expect: {{}}
 )",
                                    topics.text());
-    auto loaded =
-        scenario::load(text, "the default cluster", {choice.variant, choice.sets, choice.seed});
-    if (loaded) return LoadedScenario{*std::move(loaded), std::move(text), "cluster"};
-    for (const std::string& line : loaded.error().lines()) complain(line);
-    return std::nullopt;
+    return LoadedScenario{{}, std::move(text), "cluster"};
 }
 
 bool add_scenario(const Common& common, const CrashTestFlags& flags, Spec& spec) {
@@ -231,17 +236,34 @@ bool add_scenario(const Common& common, const CrashTestFlags& flags, Spec& spec)
     if (!choice.name.empty() && !flags.topics.empty())
         return flags.reject("--topic", flags.topics.front(),
                             "add this topic to the scenario instead");
-    const auto load_choice = [&] {
-        return choice.name.empty() ? default_scenario(flags, spec, choice) : load_with_text(choice);
-    };
-    auto loaded = load_choice();
+    auto loaded =
+        choice.name.empty() ? default_scenario(flags, spec) : read_chosen_scenario(choice);
     if (!loaded) return false;
-    if (!loaded->scenario.faults.empty() && !common.quiet)
+    const auto fail = [](const std::vector<std::string>& lines) {
+        for (const std::string& line : lines) complain(core::printable(line));
+        return false;
+    };
+    const auto load_choice = [&] {
+        return scenario::load_to_serve(loaded->text,
+                                       choice.name.empty() ? "the default cluster" : loaded->path,
+                                       {choice.variant, choice.sets, choice.seed});
+    };
+    auto served = load_choice();
+    if (served && !served->scenario.faults.empty() && !common.quiet)
         report_problem("the scenario's own faults are left out");
     // As --set, so that the recordings leave them out, too.
     choice.sets.insert(choice.sets.end(), {"faults=[]", "expect={}"});
-    loaded = load_choice();
-    if (!loaded || !has_room(*loaded)) return false;
+    if (served) served = load_choice();
+    if (!served) return fail(served.error().lines());
+    for (const std::string& remark : served->scenario.remarks.lines)
+        complain(core::printable(remark));
+    ListenerFlags ports;
+    flags.security.describe(ports);
+    auto rules = plan_loopback_ports(*served, ports);
+    if (!rules) return fail(rules.error());
+    spec.port_rules = *std::move(rules);
+    loaded->scenario = std::move(served->scenario);
+    if (!has_room(*loaded)) return false;
     spec.header = trace_header(*loaded, choice);
     spec.scenario = std::move(loaded->scenario);
     spec.port = static_cast<std::uint16_t>(flags.port);
@@ -302,6 +324,8 @@ std::optional<Spec> spec_of(const Common& common, const CrashTestFlags& flags) {
     }
     spec.security = *std::move(security);
     spec.client_certificates = flags.security.clients;
+    for (const auto& [user, password] : spec.security.passwords) known_secrets().add(password);
+    spec.secrets = known_secrets();
     // Alone, --patience also limits the silence before the first request.
     spec.start_patience = flags.start_timeout.empty() && !flags.patience.empty()
                               ? 2 * spec.patience
@@ -336,7 +360,7 @@ std::optional<crash_test::SearchOptions> search_options_of(const CrashTestFlags&
                                      : flags.only;
         const auto bytes = read_file(path);
         if (!bytes) return std::nullopt;
-        const auto fault = crash_test::read_trial_file(core::as_text(*bytes));
+        const auto fault = crash_test::read_trial_file(*bytes);
         if (!fault) {
             report_problem(fmt::format("{}: {}", path, fault.error()));
             return std::nullopt;

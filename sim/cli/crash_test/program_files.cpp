@@ -57,15 +57,12 @@ void ProgramFiles::add(const std::string& word) {
 }
 
 void ProgramFiles::warn_of_changes() {
-    std::erase_if(unchanged_, [](const auto& entry) {
+    std::erase_if(unchanged_, [this](const auto& entry) {
         const auto& [path, original] = entry;
         std::error_code error;
         if (std::filesystem::last_write_time(path, error) == original.modified) return false;
-        report_problem(
-            fmt::format("warning: {} has changed during the test. All trials share this file, so "
-                        "state in it can hide a failure. To give each trial its own, name a "
-                        "relative path that does not exist here.",
-                        path));
+        report_problem(fmt::format("{} has changed during the test", path));
+        changed_.push_back(path);
         // It is not restored: the change may be the user's own edit.
         if (!original.contents || original.contents->empty()) return true;
         if (const auto folder = crash_test::make_temporary_folder()) {

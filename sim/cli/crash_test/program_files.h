@@ -1,6 +1,6 @@
 #pragma once
 // The user's files that the commands of a crash test name. No report may overwrite one. All trials
-// share them, so the user has to know if the program writes to one.
+// share them, so a test does not pass if the program writes to one.
 
 #include "sim/crash_test/spec.h"
 
@@ -18,6 +18,7 @@ public:
 
     /// Prints one warning for each file that has changed, and saves its earlier contents.
     void warn_of_changes();
+    const std::vector<std::string>& changed() const { return changed_; }
 
 private:
     struct Original {
@@ -30,6 +31,7 @@ private:
     std::vector<std::filesystem::path> folders_;  ///< in which commands start
     bool is_watching_ = true;                     ///< otherwise added files are only protected
     std::map<std::string, Original> unchanged_;
+    std::vector<std::string> changed_;
     std::size_t kept_bytes_ = 0;
 };
 

@@ -5,6 +5,7 @@
 #include "sim/cli/command.h"
 #include "sim/cli/lesson/lesson_options.h"
 #include "sim/cli/output_files.h"
+#include "sim/judge/trace/files/output_kind.h"
 #include "sim/judge/trace/files/whole_file.h"
 #include "sim/language/catalog.h"
 #include "sim/lessons/lint/rules.h"
@@ -13,9 +14,9 @@
 #include "sim/lessons/model/new_lesson.h"
 #include "sim/lessons/model/tracks.h"
 #include "sim/lessons/model/written_text.h"
-#include "sim/lessons/publish/handout.h"
 #include "sim/lessons/publish/live_site.h"
 #include "sim/lessons/publish/page.h"
+#include "sim/lessons/publish/written_lesson.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 
@@ -182,19 +183,19 @@ int show_lesson(const Common& common, const ShowOptions& options) {
         print(lesson::outline_of(page, common.language));
         return exit_ok;
     }
-    const lesson::Handout handout = lesson::handout_of(**prepared, page, common.language);
+    const MarkdownPage handout = lesson::handout_of(**prepared, library->glossary, common.language);
     const auto path_of = [&](const std::string& name) { return options.out + "/" + name; };
-    for (const auto& [name, svg] : handout.pictures) {
-        if (!is_input(path_of(name))) continue;
-        report_problem(path_of(name) +
-                       ": it is an input of this command. Choose another --out folder.");
+    for (const auto& [name, svg] : handout.pictures()) {
+        const std::string why = why_not_replaceable(path_of(name), OutputKind::svg);
+        if (why.empty()) continue;
+        report_problem(why);
         return exit_bad_input;
     }
     std::error_code ignored;  // writing the first picture reports it
     std::filesystem::create_directories(options.out, ignored);
-    for (const auto& [name, svg] : handout.pictures)
+    for (const auto& [name, svg] : handout.pictures())
         if (!write_output_file(path_of(name), svg)) return exit_not_as_expected;
-    print(handout.markdown);
+    print(handout.text());
     return exit_ok;
 }
 
@@ -331,7 +332,12 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
     if (!ids) return exit_bad_input;
     if (!ids->empty()) keep_only(library->course, *ids);
     Progress progress(common, "pages");
-    const std::string app = wants_recorded ? "" : lesson::web_app_folder();
+    const auto found = wants_recorded ? "" : lesson::web_app_folder();
+    if (!found) {
+        report_problem(found.error());
+        return exit_bad_input;
+    }
+    const std::string& app = *found;
     const auto go_on = [&](double done, std::string_view at) {
         progress.show(done, at);
         return !was_interrupted();
@@ -349,7 +355,7 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
                         {"recorded", app.empty()}});
     } else if (!common.quiet) {
         print_row(fmt::format(
-            "Wrote {} lesson{}{} in two languages ({:.0f} MB). {}", site.lessons,
+            "Wrote {} lesson{}{} in two languages ({:.1f} MB). {}", site.lessons,
             site.lessons == 1 ? "" : "s",
             site.labs == 0 ? ""
                            : fmt::format(" and {} lab{}", site.labs, site.labs == 1 ? "" : "s"),

@@ -32,7 +32,7 @@ struct MarksOptions {
 };
 
 std::expected<lesson::Progress, std::string> read_submission(const std::string& path) {
-    const auto text = read_input_file(path, submission_bytes_max + 1);
+    const auto text = read_input_start(path, submission_bytes_max + 1);
     if (!text)
         return std::unexpected(
             "cannot be read. Specify the students' answer files, such as answers/*.json.");

@@ -16,8 +16,14 @@ using CsvRow = std::vector<std::string>;
 /// RFC 4180, with the separator of any locale. Empty rows are left out.
 std::vector<CsvRow> csv_rows(std::string_view text) {
     const std::string_view first = text.substr(0, text.find('\n'));
-    const char separator = std::ranges::max(std::string_view(",;\t"), {},
-                                            [&](char c) { return std::ranges::count(first, c); });
+    // A title has no separators, and a name may have a comma.
+    const std::vector<std::string_view> lines = config_files::tokens(text, "\n");
+    const char separator = std::ranges::max(std::string_view(",;\t"), {}, [&](char c) {
+        return std::pair(
+            first.starts_with("sep=") && first.contains(c),
+            std::pair(std::ranges::count_if(lines, [c](auto line) { return line.contains(c); }),
+                      std::ranges::count(text, c)));
+    });
     if (first.starts_with("sep=")) text.remove_prefix(first.size());
     std::vector<CsvRow> rows{{""}};
     bool is_quoted = false;
@@ -65,21 +71,57 @@ bool is_name_heading(const std::string& cell) {
             config_files::lowercase(cell) == "student" || cell.contains("姓名"));
 }
 
+bool has_digit(const std::string& cell) {
+    return cell.find_first_of("0123456789") != std::string::npos;
+}
+
+/// The number of rows up to the last one that calls this column an ID; 0 if none does. Titles, and
+/// facts about the course, may come before it.
+std::size_t rows_to_id_heading(const std::vector<CsvRow>& rows, std::size_t column) {
+    constexpr std::size_t head_rows_max = 20;
+    for (std::size_t count = std::min(rows.size(), head_rows_max); count > 0; --count)
+        if (const std::string cell = cell_of(rows[count - 1], column);
+            is_id_heading(cell) && (count == 1 || !has_digit(cell)))
+            return count;
+    return 0;
+}
+
 /// An export can have several IDs, so the submissions decide, and then the heading.
 std::optional<std::size_t> id_column(const std::vector<CsvRow>& rows,
                                      const std::set<std::string>& submitted) {
+    const std::size_t columns = std::ranges::max(rows, {}, &CsvRow::size).size();
     std::optional<std::size_t> best;
-    std::pair<std::ptrdiff_t, bool> most{0, false};
-    for (std::size_t column = 0; column < rows.front().size(); ++column) {
-        const std::pair score{
+    std::pair<std::ptrdiff_t, std::size_t> most{0, 0};
+    for (std::size_t column = 0; column < columns; ++column) {
+        const std::pair<std::ptrdiff_t, std::size_t> score{
             std::ranges::count_if(rows,
                                   [&](const CsvRow& row) {
                                       return submitted.contains(roster_key(cell_of(row, column)));
                                   }),
-            is_id_heading(rows.front()[column]) || rows.front().size() == 1};
+            columns == 1 ? 1 : rows_to_id_heading(rows, column)};
         if (score > most) std::tie(best, most) = std::pair(column, score);
     }
     return best;
+}
+
+/// The number of rows before the first student.
+std::size_t head_rows(const std::vector<CsvRow>& rows, std::size_t ids,
+                      const std::set<std::string>& submitted) {
+    const auto is_submitted = [&](const CsvRow& row) {
+        return submitted.contains(roster_key(cell_of(row, ids)));
+    };
+    const auto first_submitted =
+        static_cast<std::size_t>(std::ranges::find_if(rows, is_submitted) - rows.begin());
+    if (const std::size_t count = rows_to_id_heading(rows, ids); count > 0)
+        return std::min(count, first_submitted);
+    // A heading in any language or encoding has no digit.
+    for (std::size_t row = 0; row < first_submitted; ++row)
+        if (const std::string cell = cell_of(rows[row], ids); !cell.empty())
+            return !has_digit(cell) &&
+                           roster_key(cell).find_first_not_of("0123456789") != std::string::npos
+                       ? row + 1
+                       : row;
+    return 0;
 }
 
 }  // namespace
@@ -96,16 +138,12 @@ std::expected<void, std::string> compare_with_roster(std::vector<lesson::Mark>& 
     const std::optional<std::size_t> ids = id_column(rows, submitted);
     if (!ids)
         return std::unexpected("no column has the students' IDs. Give that column the heading ID.");
+    const auto first_student =
+        rows.begin() + static_cast<std::ptrdiff_t>(head_rows(rows, *ids, submitted));
     CsvRow headings;
-    // A heading in any language or encoding has no digit.
-    if (const std::string first = cell_of(rows.front(), *ids);
-        !submitted.contains(roster_key(first)) &&
-        (is_id_heading(first) ||
-         (first.find_first_of("0123456789") == std::string::npos &&
-          roster_key(first).find_first_not_of("0123456789") != std::string::npos))) {
-        headings = rows.front();
-        rows.erase(rows.begin());
-    }
+    for (auto row = rows.begin(); row != first_student; ++row)
+        if (std::ranges::any_of(*row, is_name_heading)) headings = *row;
+    rows.erase(rows.begin(), first_student);
     for (const CsvRow& row : rows) {
         const std::string id = cell_of(row, *ids);
         if (id.empty() || !listed.insert(roster_key(id)).second ||

@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_files.h"
+#include "sim/judge/trace/files/output_kind.h"
 #include "sim/platform/crew.h"
 #include "sim/search/fault_search/fault_sweep.h"
 #include "sim/search/sweep/shrink.h"
@@ -45,7 +46,7 @@ int shrink(const Common& common, const ShrinkFlags& options) {
             shrunk->is_unjudged ? "leaves " + found + " not judged" : "triggers " + found,
             shrunk->runs));
     const bool has_file = !options.out.empty() && !keeps_existing_file(options.out);
-    const bool is_saved = has_file && write_output_file(options.out, shrunk->text);
+    const bool is_saved = has_file && write_output_file(options.out, sealed(shrunk->text));
     if (common.json)
         print_document({{"found", shrunk->found},
                         {"judged", !shrunk->is_unjudged},

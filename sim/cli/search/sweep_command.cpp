@@ -5,9 +5,11 @@
 #include "sim/cli/command.h"
 #include "sim/cli/output_files.h"
 #include "sim/cli/search/sweep_scenarios.h"
+#include "sim/judge/trace/files/output_kind.h"
 #include "sim/platform/crew.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/search/generate/ordinary_scenario.h"
+#include "sim/search/sweep/cause_text.h"
 #include "sim/search/sweep/search_coverage.h"
 #include "sim/search/sweep/sweep.h"
 
@@ -17,6 +19,7 @@
 #include <chrono>
 #include <filesystem>
 #include <memory>
+#include <set>
 
 namespace brokerscope::sim::cli {
 
@@ -56,6 +59,7 @@ int exit_code(const Tally& tally) {
     switch (tally.verdict()) {
         case SweepVerdict::as_expected:
             return tally.lacks_shards() ? exit_not_as_expected : exit_ok;
+        case SweepVerdict::not_ensured:
         case SweepVerdict::vacuous:
         case SweepVerdict::inconclusive:
         case SweepVerdict::not_as_expected: return exit_not_as_expected;
@@ -71,10 +75,13 @@ bool tell_tally(const Common& common, const Tally& tally, const std::string& jun
     else if (!common.quiet)
         print(to_text(tally, common.colour, common.verbose, common.language));
     else
-        for (const ScenarioTally& scenario : tally.scenarios)
+        for (const ScenarioTally& scenario : tally.scenarios) {
             for (const auto& [what, finding] : scenario.findings)
                 complain(core::printable(
                     fmt::format("{}: {}", what, scenario.replay_of(finding.seeds.front()))));
+            if (scenario.verdict() == SweepVerdict::not_ensured)
+                complain(core::printable(scenario.name + ": not-ensured"));
+        }
     return junit.empty() || keeps_existing_file(junit) || write_output_file(junit, to_junit(tally));
 }
 
@@ -100,14 +107,18 @@ bool write_page(const Common& common, const Tally& tally, const std::string& pat
            write_output_file(path, to_html(tally, common.language));
 }
 
-/// Keeps `tally` in the file now and then, tells how far it is, saves scenarios that failed.
+/// Keeps `tally` in the file now and then, tells the progress, and saves failed scenarios.
 class Bookkeeper {
 public:
     Bookkeeper(const Common& common, const SweepFlags& options, std::string out)
-        : options_(options), out_(std::move(out)), progress_(common, "sweep") {}
+        : options_(options),
+          out_(std::move(out)),
+          progress_(common, "sweep"),
+          say_(common.language) {}
 
     bool go_on(const SweepProgress& now) {
         if (now.outcome != nullptr && is_failure(now.outcome->fate)) save(*now.outcome);
+        announce_causes(now.tally);
         const Clock::time_point time = Clock::now();
         const double seconds = std::chrono::duration<double>(time - began_).count();
         if (now.done > 0 && now.total > 0)
@@ -128,20 +139,32 @@ public:
     bool could_write() const { return could_write_; }
 
 private:
+    /// A long sweep need not end before its first finding can be looked at.
+    void announce_causes(const Tally& tally) {
+        if (!progress_.is_active() || tally.failures() == failures_seen_) return;
+        failures_seen_ = tally.failures();
+        for (const ScenarioTally& scenario : tally.scenarios)
+            for (const auto& [key, found] : scenario.causes)
+                if (announced_.emplace(scenario.name, key).second)
+                    progress_.note(say_("Found: {}", describe_cause(scenario, found)));
+    }
+
     void save(const RunOutcome& outcome) {
         if (options_.save.empty() || !options_.random) return;
         std::string found = outcome.example.empty() ? outcome.what : outcome.example;
         std::ranges::replace(found, '\n', ' ');
-        could_write_ =
-            write_output_file(
-                fmt::format("{}/random-{}.yaml", options_.save, outcome.seed),
-                fmt::format("# {}\n{}", core::printable(found), ordinary_scenario(outcome.seed))) &&
-            could_write_;
+        could_write_ &= !save_scenario(options_.save, fmt::format("random-{}", outcome.seed),
+                                       fmt::format("# {}\n{}", core::printable(found),
+                                                   ordinary_scenario(outcome.seed)))
+                             .empty();
     }
 
     const SweepFlags& options_;
     std::string out_;
     Progress progress_;
+    Speech say_;
+    std::uint64_t failures_seen_ = 0;
+    std::set<std::pair<std::string, std::string>> announced_;  ///< scenarios and causes
     Clock::time_point began_ = Clock::now();
     Clock::time_point kept_ = began_;
     bool could_write_ = true;
@@ -252,13 +275,21 @@ int sweep(const Common& common, const SweepFlags& options) {
     if (options.selection.exhaustive && !common.quiet) print_estimates(common, *scenarios);
     const SeedRange seeds = chosen.value_or(default_seeds(scenarios->list));
     if (options.shard.empty()) shard = shard_from_launcher(seeds);
+    if (shard && shard->of > seeds.count())
+        return refuse(fmt::format("{} shards need at least as many seeds, but there are {}",
+                                  shard->of, seeds.count()));
     std::string out = options.out, junit = options.junit, html = options.html;
-    const bool is_launched = shard && options.shard.empty();
-    if (is_launched) {
+    if (shard && options.shard.empty()) {
         // The launcher gave every process the same words: each needs files of its own.
         const std::string mine = fmt::format(".{}-of-{}", shard->number, shard->of);
-        for (std::string* path : {&out, &junit, &html})
-            if (!path->empty() && is_ordinary_file(*path)) *path += mine;
+        for (const auto& [path, kind] :
+             {std::pair(&out, OutputKind::sweep), std::pair(&junit, OutputKind::junit),
+              std::pair(&html, OutputKind::html)}) {
+            if (path->empty() || !is_ordinary_file(*path)) continue;
+            *path += mine;
+            if (const std::string why = why_not_replaceable(*path, kind); !why.empty())
+                return refuse(why);
+        }
     }
     auto tally = earlier(out, scenarios->list);
     if (!tally) return exit_bad_input;
@@ -271,10 +302,7 @@ int sweep(const Common& common, const SweepFlags& options) {
         run_shard(common, options, out, *scenarios, seeds, shard.value_or(Shard{}), *tally);
     could_write = tell_tally(common, *tally, junit) && could_write;
     could_write = write_page(common, *tally, html) && could_write;
-    // mpirun ends all processes as soon as one ends with another code than 0. What the others have
-    // to do yet would never be done: the verdict is that of `merge`.
-    const int found =
-        is_launched && !out.empty() && is_ordinary_file(out) ? int{exit_ok} : exit_code(*tally);
+    const int found = exit_code(*tally);
     return could_write ? found : std::max(found, int{exit_not_as_expected});
 }
 
@@ -284,16 +312,6 @@ int merge(const Common& common, const std::vector<std::string>& files, const std
     for (const std::string& file : files) {
         auto tally = tally_in(file, read_input_file(file));
         if (!tally) return exit_bad_input;
-        // A sweep without shards may be meant to run until it is stopped. Its seeds count as they
-        // are.
-        std::size_t unfinished = 0;
-        for (ScenarioTally& scenario : tally->scenarios)
-            unfinished += std::erase_if(scenario.splits,
-                                        [](const SeedSplit& split) { return split.shards == 1; });
-        if (unfinished > 0)
-            report_problem(fmt::format(
-                "{}: the sweep is unfinished; the verdict covers only the seeds that have run",
-                file));
         if (const auto added = sum.add(*tally); !added)
             return refuse(fmt::format("{}: {}", file, added.error()));
     }

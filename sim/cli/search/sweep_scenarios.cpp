@@ -28,7 +28,7 @@ namespace fs = std::filesystem;
 
 bool has_scenario_key(const fs::path& path) {
     const std::string text =
-        read_input_file(path.generic_string(), scenario::document_bytes_max).value_or("");
+        read_input_start(path.generic_string(), scenario::document_bytes_max).value_or("");
     return text.starts_with("scenario:") || text.contains("\nscenario:");
 }
 
@@ -70,6 +70,7 @@ public:
             for (const std::string& each : found)
                 if (!add_file(each)) return std::nullopt;
         }
+        for (SweptScenario& one : selected_.list) one.cause_language = common_.language;
         return std::move(selected_);
     }
 
@@ -228,9 +229,10 @@ bool save_minimized_failures(const Common& common, const SweptScenarios& scenari
     std::map<std::string, int> uses;  // scenarios can have the same ID
     for (const auto& [name, space] : scenarios.searches) {
         ScenarioTally& own = *tally.find(name);
-        for (auto& [what, finding] : own.findings) {
+        for (auto& [key, found] : own.causes) {
+            auto& [finding, what, cause] = found;
             Progress progress(common, "shrink " + core::printable(what));
-            const auto text = shrink_finding(*space, what, finding, workers, [&](auto runs) {
+            const auto text = shrink_finding(*space, found, workers, [&](auto runs) {
                 progress.show(0, fmt::format("{} candidates tried", runs));
                 return !was_interrupted();
             });
@@ -238,12 +240,13 @@ bool save_minimized_failures(const Common& common, const SweptScenarios& scenari
             const std::uint64_t seed = finding.seeds.front();
             std::string stem = failure_file_stem(space->scenario(), what, seed);
             if (const int use = ++uses[stem]; use > 1) stem += fmt::format("-{}", use);
-            const std::string path = (fs::path(folder) / (stem + ".yaml")).generic_string();
-            if (keeps_existing_file(path)) return true;
             const std::string origin = core::printable(own.replay_of(seed));
-            if (!write_output_file(path, fmt::format("# Minimized from: {}\n{}", origin, *text)))
-                return false;
-            finding.saved = path;
+            finding.saved =
+                save_scenario(folder, stem, fmt::format("# Minimized from: {}\n{}", origin, *text));
+            if (finding.saved.empty()) return false;
+            if (const auto same = own.findings.find(what);
+                same != own.findings.end() && same->second.seeds.front() == seed)
+                same->second.saved = finding.saved;
             if (was_interrupted()) return true;
         }
     }

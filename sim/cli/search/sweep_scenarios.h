@@ -44,7 +44,7 @@ void print_estimates(const Common& common, const SweptScenarios& scenarios);
 /// Prints the scenario of one seed, with its added faults. Returns the exit code.
 int print_searched_scenario(const SearchSpace& space, std::uint64_t seed);
 
-/// Saves a minimized scenario in `folder` for each kind of failure that a fault search has found,
+/// Saves a minimized scenario in `folder` for each cause of failure that a fault search has found,
 /// and notes the file in `tally`. Returns false if one could not be written.
 bool save_minimized_failures(const Common& common, const SweptScenarios& scenarios,
                              const std::string& folder, int workers, Tally& tally);

@@ -27,7 +27,7 @@ bool add_user(const std::string& text, security::Security& security) {
 }
 
 std::expected<void, std::string> read_users(const std::string& path, security::Security& security) {
-    const auto text = read_input_file(path);
+    const auto text = read_input_file(path, std::size_t{1} << 20);
     if (!text) return std::unexpected(fmt::format("--users {}: {}", path, text.error()));
     std::istringstream lines(text->substr(text->starts_with("\xef\xbb\xbf") ? 3 : 0));
     std::string line;
@@ -80,6 +80,14 @@ void SecurityFlags::add_settings(ScenarioChoice& choice) const {
         choice.sets.push_back(R"(cluster.config."super.users"=)" +
                               nlohmann::json(names.substr(1))
                                   .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+}
+
+void SecurityFlags::describe(ListenerFlags& ports) const {
+    ports.has_tls |= !tls.empty();
+    ports.has_users |= !users.empty() || !users_file.empty();
+    ports.has_client_certificates |= !clients.empty();
+    ports.asks_for_client_certificates |= !clients.empty();
+    ports.asks_for_acls |= has_acls;
 }
 
 std::expected<void, std::string> SecurityFlags::check() const {

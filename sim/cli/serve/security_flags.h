@@ -2,7 +2,7 @@
 // The options for TLS, SASL and ACLs that `serve` and `crash-test` share.
 
 #include "sim/cli/command.h"
-#include "sim/serve/security/security.h"
+#include "sim/serve/listener_settings.h"
 
 #include <expected>
 #include <vector>
@@ -20,6 +20,8 @@ struct SecurityFlags {
     void add_to(CLI::App& command);
     /// ACLs are broker settings, so that a recording has them.
     void add_settings(ScenarioChoice& choice) const;
+    /// Adds what these options ask of the ports.
+    void describe(ListenerFlags& ports) const;
     /// Finds an option that lacks another one.
     std::expected<void, std::string> check() const;
     /// `hosts` are what the brokers advertise. No error quotes a password.

@@ -21,6 +21,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -202,6 +203,26 @@ std::expected<std::unique_ptr<Server>, std::string> start_server(const ServeFlag
     return Server::start(setup.loaded.scenario, std::move(wanted));
 }
 
+int finish(const Common& common, Server& server, RecordingFile* recording) {
+    // A signal is the normal way to stop a server.
+    forget_interruption();
+    server.end([] { return !was_interrupted(); });
+    const Report report = server.run().report();
+    server.close_data();
+    int exit = was_interrupted() ? int{exit_interrupted} : exit_code(report);
+    if (!server.run().error().empty()) {
+        complain_of(server.run().error());
+        exit = exit_bad_input;
+    }
+    // Saved first: a test may open the recording, or kill the server, once `end` has its response.
+    if (recording != nullptr && !recording->save())
+        exit = std::max(exit, int{exit_not_as_expected});
+    if (server.control() != nullptr) server.control()->finish(report);
+    tell(common, report, "");
+    if (common.json) print(to_json(report, {}, 1) + "\n");
+    return exit;
+}
+
 int serve(const Common& common, ServeFlags& options) {
     core::Instant last = core::Instant::never();
     if (!options.last.empty()) {
@@ -218,6 +239,12 @@ int serve(const Common& common, ServeFlags& options) {
         complain_of(usable.error());
         return exit_bad_input;
     }
+    const std::array claims{claim_output(options.record), claim_output(options.ready_file)};
+    for (const auto& claim : claims)
+        if (!claim) {
+            complain_of(claim.error());
+            return exit_bad_input;
+        }
     platform::allow_many_open_files();
     const auto setup = set_up_server(common, options.cluster);
     if (!setup) return was_interrupted() ? exit_interrupted : exit_bad_input;
@@ -257,18 +284,7 @@ int serve(const Common& common, ServeFlags& options) {
                          : options.ends_with_input && platform::is_input_closed());
         });
     }
-    // Ctrl-C is how it ends: from here on a second one is an interruption.
-    forget_interruption();
-    server.end([] { return !was_interrupted(); });
-    const Report report = server.run().report();
-    server.close_data();
-    int exit = was_interrupted() ? int{exit_interrupted} : exit_code(report);
-    // Saved first: a test may open the recording, or kill the server, once `end` has its response.
-    if (recording && !recording->save()) exit = std::max(exit, int{exit_not_as_expected});
-    if (server.control() != nullptr) server.control()->finish(report);
-    tell(common, report, "");
-    if (common.json) print(to_json(report, {}, 1) + "\n");
-    return exit;
+    return finish(common, server, recording.get());
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/serve/data/data_folder.h"
 #include "sim/serve/data/description.h"
+#include "sim/serve/security/credentials.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -103,12 +104,21 @@ data::StoredSecurity security_shown_by(const core::MetadataImage& metadata, int 
     return {.listeners = {{"", shown}}};
 }
 
+/// As in Kafka, it does not start with a dash, which a tool would take for an option.
+std::string new_cluster_id() {
+    core::Uuid id;
+    std::ranges::copy(security::random_bytes(id.bytes.size()), id.bytes.begin());
+    id.bytes.front() &= 0x7f;
+    return core::to_string(id);
+}
+
 /// Each step prints its errors, and returns false after one.
 class ServerSetter {
 public:
     ServerSetter(const Common& common, ClusterFlags& flags) : common_(common), flags_(flags) {}
 
     std::optional<ServeSetup> run() {
+        flags_.security.describe(flags_.ports);
         const bool is_done = read_stored() && load() && check_cluster() && plan_ports() &&
                              (flags_.data.empty() || open_data()) && open_security();
         if (!is_done) return std::nullopt;
@@ -166,7 +176,7 @@ private:
     bool inherit_flags(const data::Description& description) {
         const data::StoredSecurity& stored = description.security;
         SecurityFlags& security = flags_.security;
-        flags_.ports.has_users = stored.has_users && !is_dropped("sasl");
+        flags_.ports.has_users |= stored.has_users && !is_dropped("sasl");
         security.has_acls |=
             !security.super_users.empty() &&
             description.cluster.contains("/config/authorizer.class.name"_json_pointer);
@@ -268,8 +278,8 @@ private:
                             core::printable(ports.advertise)));
         if (const auto usable = security.check(); !usable) return fail(usable.error());
         const bool names_users = !security.users.empty() || !security.users_file.empty();
+        // The data folder may have added these.
         ports.has_tls = !security.tls.empty();
-        ports.has_users |= names_users;
         ports.has_client_certificates = !security.clients.empty();
         auto plan = plan_listeners(served_.scenario.cluster, served_.port_settings, ports);
         if (!plan) {
@@ -318,16 +328,20 @@ private:
 
     bool open_data() {
         const scenario::Cluster& cluster = served_.scenario.cluster;
-        const data::Description wanted{.cluster = data::describe_cluster(cluster, plan_.applied),
-                                       .security = wanted_security()};
+        const data::Description wanted{
+            .cluster = data::describe_cluster(cluster, plan_.applied),
+            .security = wanted_security(),
+            .cluster_id = stored_ ? stored_->cluster_id : new_cluster_id()};
         const int format = stored_ ? stored_->format : 0;
         if (stored_ && format > 1 && !check_security(stored_->security, wanted.security))
             return false;
-        const auto folder = inspect_data(format, data::description_text(wanted));
+        const auto folder = inspect_data(format, wanted);
         if (!folder) return fail(folder.error());
         if (format <= 1 &&
             !check_security(security_shown_by((*folder)->inspection().metadata, format),
                             wanted.security))
+            return false;
+        if (!check_security({.listeners = {{"", (*folder)->last_protections()}}}, wanted.security))
             return false;
         setup_.server.data = *folder;
         setup_.server.on_data_change = report_problem;
@@ -339,7 +353,7 @@ private:
     }
 
     std::expected<std::shared_ptr<DataFolder>, std::string> inspect_data(
-        int format, std::string description) const {
+        int format, data::Description description) const {
         Progress progress(common_, "checking " + flags_.data);
         return DataFolder::open(
             {.path = flags_.data,

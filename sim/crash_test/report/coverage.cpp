@@ -32,6 +32,11 @@ std::vector<std::string> describe_doubts(const SearchResult& result, const Speec
             "committed offsets before them. It would also skip what arrives while it is down. If "
             "it does not seek there itself, try a newer version of the client library.",
             core::printable(group), core::printable(topic)));
+    for (const std::string& path : result.shared_files)
+        doubts.push_back(say(
+            "All trials share {}, and it has changed, so state in it can hide a failure. To give "
+            "each trial its own file, name a relative path that does not exist here.",
+            core::printable(path)));
     if (result.loses_input_in_parts)
         doubts.push_back(
             say("Without any fault, the program loses input if that arrives in parts: {}.",

@@ -127,10 +127,11 @@ private:
             return std::nullopt;
         return of(
             record_.input
-                ? say_("Kafka delivered it again after the crash, but the program skipped it. So "
-                       "the crash came between two writes, and the first had marked it as done.")
-                : say_("The program did not finish it after the crash. So the crash came between "
-                       "two writes, and the first had marked it as done or accepted."),
+                ? say_("Kafka delivered it again after the crash, but the program skipped it. The "
+                       "crash "
+                       "may have come between two writes, of which the first marked it as done.")
+                : say_("The program did not finish it after the crash. The crash may have come "
+                       "between two writes, of which the first marked it as done or accepted."),
             say_("Make both writes in one transaction, with an outbox table if one goes to Kafka. "
                  "Otherwise mark work as done only after its result is stored or acknowledged."));
     }
@@ -234,6 +235,13 @@ private:
         const bool is_repeated = record_.input && !is_shared() ? fetch_ != record_.last(Kind::fetch)
                                                                : end_ != nullptr || is_shared();
         if (!is_repeated) return std::nullopt;
+        // With several groups, the history does not show whose commit and fetch these are.
+        if (record_.input && !is_shared() && run_.groups.size() == 1 && commit_ != nullptr &&
+            record_.next(Kind::fetch, commit_) != nullptr)
+            return of(
+                say_("The program fetched it again, although its group had committed past it."),
+                say_("Resume at the committed offset. If the program does not seek and keeps no "
+                     "offsets of its own, try a newer version of the client library."));
         const bool is_in_topic = std::ranges::all_of(trial_.differences, [](const Difference& one) {
             return one.check.is_topic() || !one.has_surplus();
         });

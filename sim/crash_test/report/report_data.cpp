@@ -5,6 +5,7 @@
 #include "sim/crash_test/report/report.h"
 #include "sim/crash_test/report/wording.h"
 #include "sim/crash_test/results/account.h"
+#include "sim/scenario/config_files/text.h"
 #include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
@@ -24,7 +25,17 @@ using Json = nlohmann::ordered_json;
 constexpr std::array status_names{"passed", "failed", "unconfirmed", "not-reached"};
 constexpr std::array verdict_names{"passed", "failed", "inconclusive", "incomplete"};
 
-std::string text_of(const Json& json) {
+/// Leaves the paths of kept files as they are, because a script opens them.
+void hide_secrets_in(Json& json, const config_files::Secrets& secrets) {
+    if (json.is_string()) json = secrets.hide(json.get_ref<const std::string&>());
+    if (!json.is_structured()) return;
+    for (const auto& item : json.items())
+        if (!config_files::is_one_of(item.key(), {"folder", "file", "recording", "repeat"}))
+            hide_secrets_in(item.value(), secrets);
+}
+
+std::string text_of(Json json, const Spec& spec) {
+    hide_secrets_in(json, spec.secrets);
     return json.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
@@ -93,7 +104,8 @@ Json json_of(const TrialResult& trial, const ReportContext& context) {
 
 class JunitSuite {
 public:
-    explicit JunitSuite(const Spec& spec) : name_(junit_text("crash-test." + spec.scenario.id)) {}
+    explicit JunitSuite(const Spec& spec)
+        : secrets_(spec.secrets), name_(junit_text("crash-test." + spec.scenario.id)) {}
 
     /// `element` is `failure`, `error` or `skipped`; empty for a test that has passed.
     void add(const std::string& test, Seconds time, std::string_view element = {},
@@ -102,9 +114,10 @@ public:
         ++counts_[element];
         cases_ += fmt::format(R"(  <testcase classname="{}" name="{}" time="{:.3f}")", name_,
                               junit_text(test), time);
-        cases_ += element.empty() ? "/>\n"
-                                  : fmt::format("><{0} message=\"{1}\">{2}</{0}></testcase>\n",
-                                                element, junit_text(message), junit_text(details));
+        cases_ += element.empty()
+                      ? "/>\n"
+                      : fmt::format("><{0} message=\"{1}\">{2}</{0}></testcase>\n", element,
+                                    junit_text(secrets_.hide(message)), junit_text(details));
     }
 
     std::string text(Seconds time) {
@@ -117,6 +130,7 @@ public:
     }
 
 private:
+    const config_files::Secrets& secrets_;
     std::string name_;
     std::string cases_;
     int tests_ = 0;
@@ -148,7 +162,7 @@ std::string to_json(const SearchResult& result, const ReportContext& context) {
         json["reference"].emplace_back(json_of(one.check))["items"] = one.items.size();
     for (const TrialResult& trial : result.trials)
         json["trials"].push_back(json_of(trial, context));
-    return text_of(json);
+    return text_of(std::move(json), context.spec);
 }
 
 std::string to_junit(const SearchResult& result, const ReportContext& context) {
@@ -185,7 +199,7 @@ std::string to_junit(const SearchResult& result, const ReportContext& context) {
 
 std::string to_junit(const Problem& problem, const Spec& spec) {
     JunitSuite suite(spec);
-    suite.add("without-faults", 0, "error", problem.message, problem.output);
+    suite.add("without-faults", 0, "error", problem.message, spec.secrets.hide(problem.output));
     return suite.text(0);
 }
 

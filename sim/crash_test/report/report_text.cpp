@@ -3,10 +3,10 @@
 #include "core/base/printable.h"
 #include "sim/crash_test/problems.h"
 #include "sim/crash_test/report/coverage.h"
-#include "sim/crash_test/report/diagnosis.h"
 #include "sim/crash_test/report/report.h"
 #include "sim/crash_test/report/wording.h"
 #include "sim/crash_test/results/account.h"
+#include "sim/explain/program_explanation.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -91,7 +91,7 @@ std::string trials_of(const SearchResult& result, const ReportContext& context, 
                              ? ""
                              : say(". librdkafka also stalls like this on Apache Kafka, when the "
                                    "coordinator moves at that moment"));
-    return lines.empty() ? full : full + "\n" + lines;
+    return lines.empty() ? full : full + "\n" + context.spec.secrets.hide(lines);
 }
 
 std::string summary_of(const SearchResult& result, const Spec& spec, const Speech& say) {
@@ -124,10 +124,12 @@ std::string summary_of(const SearchResult& result, const Spec& spec, const Speec
     for (const TrialResult& trial : result.trials)
         if (trial.status == TrialStatus::passed && !trial.folder.empty())
             text += say("Files: {}\n", core::printable(trial.folder));
-    for (const std::string& doubt : describe_doubts(result, say)) text += doubt + "\n";
+    for (const std::string& doubt : describe_doubts(result, say))
+        text += spec.secrets.hide(doubt) + "\n";
     if (result.verdict() == SearchVerdict::passed)
         text += fmt::format("{}{}\n", say("Not covered: "),
-                            fmt::join(describe_limits(result, spec), say("; ")));
+                            spec.secrets.hide(fmt::format(
+                                "{}", fmt::join(describe_limits(result, spec), say("; ")))));
     return text;
 }
 
@@ -148,18 +150,17 @@ std::string to_text(const TrialResult& trial, const ReportContext& context) {
     if (!trial.is_unfinished())
         text += is_confirmed ? say("  It failed in 2 of {} runs.\n", trial.runs)
                              : say("  It failed in only 1 of {} runs.\n", trial.runs);
-    text +=
-        fmt::format("\n  {}\n{}", say("What the program did"), timeline_of(trial, context, say));
-    const std::vector<ProgramAccount::Step> story = story_of(trial, context.spec);
-    if (trial.record && story.size() > 1) {
-        text += say("\n  What happened to {}\n", some_of({trial.record->name}));
-        for (const ProgramAccount::Step& step : story) text += fmt::format("    {}\n", step.text);
-    }
-    const Diagnosis diagnosis = diagnose(trial, context.spec);
-    text += say("\n  Likely cause: {}\n  Fix: {}\n", diagnosis.why, diagnosis.fix);
+    PlainAnswer answer = answer_of(account_of(trial, context.spec));
+    // Without the story of a record, the requests around the fault are all there is to see.
+    if (!trial.record) answer.steps.clear();
+    if (context.is_verbose || answer.steps.size() < 2)
+        text += fmt::format("\n  {}\n{}", say("What the program did"),
+                            timeline_of(trial, context, say));
+    text += "\n" + to_text(answer, say.language(), false);
     if (!trial.output.empty())
         text += fmt::format("\n  {}\n{}", say("The end of its output"),
                             quoted_output(trial.output) + "\n");
+    text = context.spec.secrets.hide(text);
     if (trial.folder.empty()) return text + say("\n  The trial's folder could not be kept.\n");
     text += say("\n  Files:     {}\n", core::printable(trial.folder));
     if (const std::string recording = kept_file(trial, recording_file); !recording.empty())
@@ -191,7 +192,7 @@ std::string to_text(const SearchResult& result, const ReportContext& context) {
         text +=
             say("The program does not start in an empty folder, so it runs in a copy of the "
                 "current one.\n");
-    text += trials_of(result, context, say);
+    text = context.spec.secrets.hide(text) + trials_of(result, context, say);
     const SearchVerdict verdict = result.verdict();
     return text + "\n" + summary_of(result, context.spec, say) +
            say("verdict: {}\n", verdict == SearchVerdict::passed       ? say("passed")

@@ -181,17 +181,8 @@ std::vector<ProgramAccount::Step> story_of(const TrialResult& trial, const Spec&
     return steps;
 }
 
-std::expected<void, std::string> add_account(const std::string& folder, const TrialResult& trial,
-                                             const Spec& spec) {
+ProgramAccount account_of(const TrialResult& trial, const Spec& spec) {
     using Kind = Happening::Kind;
-    const std::string path = folder + "/" + recording_file;
-    // Not `load_trace`, which protects the file as one of the user's inputs.
-    std::ifstream file(path, std::ios::binary);
-    if (!file) return {};
-    const std::string bytes(std::istreambuf_iterator<char>(file), {});
-    file.close();
-    auto trace = read_trace(core::as_bytes(bytes));
-    if (!trace) return std::unexpected(path + ": " + trace.error());
     const Speech say(spec.language);
     const Diagnosis diagnosis = diagnose(trial, spec);
     ProgramAccount account = trial.account;
@@ -212,7 +203,26 @@ std::expected<void, std::string> add_account(const std::string& folder, const Tr
         if (!is_told) account.steps.back().text.clear();
     }
     std::ranges::stable_sort(account.steps, {}, &ProgramAccount::Step::time);
-    add_program_account(account, trace->header);
+    for (std::string* text :
+         {&account.program, &account.result, &account.headline, &account.cause, &account.fix})
+        *text = spec.secrets.hide(*text);
+    for (ProgramAccount::Step& step : account.steps) step.text = spec.secrets.hide(step.text);
+    for (ProgramAccount::Record& record : account.records)
+        record.name = spec.secrets.hide(record.name);
+    return account;
+}
+
+std::expected<void, std::string> add_account(const std::string& folder, const TrialResult& trial,
+                                             const Spec& spec) {
+    const std::string path = folder + "/" + recording_file;
+    // Not `load_trace`, which protects the file as one of the user's inputs.
+    std::ifstream file(path, std::ios::binary);
+    if (!file) return {};
+    const std::string bytes(std::istreambuf_iterator<char>(file), {});
+    file.close();
+    auto trace = read_trace(core::as_bytes(bytes));
+    if (!trace) return std::unexpected(path + ": " + trace.error());
+    add_program_account(account_of(trial, spec), trace->header);
     return save_trace(path, trace->header, *trace->store, trace->inputs);
 }
 

@@ -25,6 +25,9 @@ void account_for(TrialResult& trial, const ReferenceResult& expected, const Diff
 /// The story of `trial.record`, a sentence for each step. Empty if there is none.
 std::vector<ProgramAccount::Step> story_of(const TrialResult& trial, const Spec& spec);
 
+/// With its texts, and without secrets.
+ProgramAccount account_of(const TrialResult& trial, const Spec& spec);
+
 /// Writes the whole account into the recording in `folder`, if there is one.
 std::expected<void, std::string> add_account(const std::string& folder, const TrialResult& trial,
                                              const Spec& spec);

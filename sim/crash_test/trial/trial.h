@@ -195,6 +195,7 @@ private:
     bool has_read_all();
     bool has_committed_all();
     std::int64_t committed_total() const;
+    bool awaits_group();
     std::optional<Ending> ending_of_reference();
     std::optional<Ending> ending_of_trial();
     std::string backlog();

@@ -4,6 +4,7 @@
 #include "sim/crash_test/outcome.h"
 #include "sim/judge/trace/files/whole_file.h"
 #include "sim/platform/files.h"
+#include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -120,6 +121,29 @@ std::string last_lines(const std::string& path) {
     std::string text;
     for (const std::string& line : lines) text += line + "\n";
     return is_all_ours ? "" : text;
+}
+
+std::expected<void, std::string> hide_secrets_in_folder(const std::string& folder,
+                                                        const config_files::Secrets& secrets) {
+    std::vector<std::string> files;
+    std::error_code error;
+    // A link leads to the user's own files.
+    for (fs::recursive_directory_iterator
+             entry(folder, fs::directory_options::skip_permission_denied, error),
+         end;
+         !error && entry != end; entry.increment(error))
+        if (std::error_code ignored; fs::is_regular_file(entry->symlink_status(ignored)))
+            files.push_back(entry->path().generic_string());
+    for (const std::string& path : files) {
+        // A database or the recording would be corrupt if its bytes moved.
+        if (read_start_to_update(path, output_bytes).value_or("").contains('\0')) continue;
+        const std::string text = read_start_to_update(path, SIZE_MAX).value_or("");
+        const std::string shown = secrets.hide(text);
+        if (shown == text) continue;
+        fs::permissions(path, fs::perms::owner_write, fs::perm_options::add, error);
+        if (auto written = write_whole_file(path, shown); !written) return written;
+    }
+    return {};
 }
 
 std::expected<std::string, std::string> keep_trial(const std::string& folder, const Storm& faults,

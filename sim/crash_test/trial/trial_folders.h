@@ -2,6 +2,7 @@
 // The folders in which trials run, and those in which failed ones are kept.
 
 #include "sim/crash_test/faults.h"
+#include "sim/scenario/config_files/secret_values.h"
 
 #include <expected>
 #include <string>
@@ -16,6 +17,10 @@ void remove_folder(const std::string& folder);
 std::string last_lines(const std::string& path);
 /// That of the program in this trial.
 std::string last_output(const std::string& folder);
+
+/// Rewrites the text files in a trial's folder, which is about to be kept.
+std::expected<void, std::string> hide_secrets_in_folder(const std::string& folder,
+                                                        const config_files::Secrets& secrets);
 
 /// Moves a trial's folder into `out`, with the file that repeats it, and returns its new path. An
 /// earlier trial of that name is replaced only by a complete one, and only if the user has not

@@ -123,6 +123,17 @@ std::set<std::string> Trial::silent_groups() const {
     return silent;
 }
 
+/// The coordinator's own delay is not the program's silence, so it does not use up the patience.
+bool Trial::awaits_group() {
+    return clock_.quiet() < join_wait_max + 2 * spec_.patience &&
+           std::ranges::any_of(
+               links_,
+               [&](const auto& one) {
+                   return one.second.owner != nullptr && one.second.joining_since &&
+                          server_.switchboard().awaits_response(one.first);
+               });
+}
+
 std::optional<Ending> Trial::ending_of_reference() {
     for (const std::string& line : server_.notes())
         if ((line.contains("TLS") || line.contains("SASL")) && outcome_.steps.empty())
@@ -143,11 +154,7 @@ std::optional<Ending> Trial::ending_of_reference() {
         return std::nullopt;
     if (connected_.empty()) return Ending::never_connects;
     // One service can be done while the group of the next is still forming.
-    const bool is_joining = std::ranges::any_of(links_, [&](const auto& one) {
-        return one.second.owner != nullptr && one.second.joining_since &&
-               server_.switchboard().awaits_response(one.first);
-    });
-    if (is_joining && quiet < 2 * spec_.patience) return std::nullopt;
+    if (awaits_group()) return std::nullopt;
     const bool has_read = has_read_all();
     was_caught_up_ = has_committed_all();
     if (plan_.awaits_commits && has_read && !silent_groups().empty() &&
@@ -204,7 +211,7 @@ std::optional<Ending> Trial::ending_of_trial() {
     if (is_up && (has_read || (has_committed && !baseline_.commits.empty())) && quiet > last_wait)
         return Ending::caught_up;
     if (quiet > heartbeat_wait) skip_leftovers();
-    if (quiet > std::max(patience, last_wait) + settle) return Ending::stalled;
+    if (quiet > std::max(patience, last_wait) + settle && !awaits_group()) return Ending::stalled;
     return std::nullopt;
 }
 

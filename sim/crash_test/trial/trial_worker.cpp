@@ -47,6 +47,20 @@ inline void from_json(const nlohmann::json& from, StoredRecord& to) {
         to.headers.emplace_back(header[0], or_nothing(header[1]));
 }
 
+namespace security {
+
+inline void to_json(nlohmann::json& to, const PortRules& from) {
+    to = {from.needs_tls, from.needs_sasl, from.client_auth.value_or(ClientAuth::none),
+          from.mechanisms};
+}
+
+inline void from_json(const nlohmann::json& from, PortRules& to) {
+    to = {from[0].get<bool>(), from[1].get<bool>(), from[2].get<ClientAuth>(),
+          from[3].get<std::vector<std::string>>()};
+}
+
+}  // namespace security
+
 }  // namespace brokerscope::sim
 
 namespace brokerscope::sim::crash_test {
@@ -79,10 +93,10 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ResultCheck, what, is_exactly_once)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(HookCommands, with, setup, ready, drive, teardown)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Spec, header, typed_command, command, services,
                                    security.tls_folder, security.passwords, client_certificates,
-                                   hooks, environment, templates, proxies, inputs, checks,
-                                   dead_letters, has_default_checks, project, cwd, needs_project,
-                                   fills_code, port, instances, settle, patience, start_timeout,
-                                   start_patience, outage, language)
+                                   port_rules, hooks, environment, templates, proxies, inputs,
+                                   checks, dead_letters, has_default_checks, project, cwd,
+                                   needs_project, fills_code, port, instances, settle, patience,
+                                   start_timeout, start_patience, outage, language)
 
 namespace {
 
@@ -101,8 +115,13 @@ std::expected<std::unique_ptr<Server>, std::string> start_cluster(Spec& spec) {
         spec.security.tls = *tls;
     }
     ServerOptions options{.gateway = {.security = spec.security}, .records = true};
-    for (std::size_t i = 0; spec.port != 0 && i < spec.scenario.cluster.brokers.size(); ++i)
-        options.gateway.ports.push_back(static_cast<std::uint16_t>(spec.port + i));
+    std::vector<ListenerPort>& ports = options.gateway.listeners.emplace_back().ports;
+    for (const security::PortRules& rules : spec.port_rules)
+        ports.push_back(
+            {.host = "127.0.0.1",
+             .number = static_cast<std::uint16_t>(spec.port == 0 ? 0 : spec.port + ports.size()),
+             .advertised = {"127.0.0.1", 0},
+             .rules = rules});
     return Server::start(spec.scenario, options);
 }
 

@@ -1,7 +1,6 @@
 #pragma once
 // The events that a history is chosen from: the life of a record, and the state changes of a run.
 
-#include "sim/explain/rerun/contains.h"
 #include "sim/judge/trace/causes/causal_graph.h"
 
 #include <functional>
@@ -9,8 +8,6 @@
 #include <vector>
 
 namespace brokerscope::sim::narrative {
-
-using cause::contains;
 
 /// An event, with the fields by which it is looked up. Those that it lacks are empty.
 struct Moment {

@@ -5,6 +5,7 @@
 #include "sim/explain/history/history.h"
 #include "sim/explain/rerun/settings_in_force.h"
 
+#include <algorithm>
 #include <set>
 
 namespace brokerscope::sim::narrative {
@@ -35,9 +36,10 @@ private:
     void add(const Moment* moment, MechanismId mechanism, Finding details = {});
     void note(const Mechanism* mechanism, const Moment& moment, Finding details = {});
     bool has_found(MechanismId mechanism) const {
-        return contains(history_.findings, mechanism.row, &Finding::mechanism);
+        return std::ranges::contains(history_.findings, mechanism.row, &Finding::mechanism);
     }
     const Moment* change_at(Place place) const;
+    void drop_harmless_damage(const cause::Faults& needed);
     void read_as(std::string_view reader);
     bool is_reader(const Moment& moment) const;
     std::string value(const Moment& moment, Scope scope, std::string_view key) const;
@@ -56,12 +58,14 @@ private:
 
     // history_writes.cpp
     bool erased(Moments life);
+    bool all_lost_power(Moments life, const Moment& recovery) const;
     void add_erasure(Moments life, const Moment& write);
     bool unwritten(Moments life);
     bool rewritten(Moments life);
     bool emitted_twice();
     bool sent_again(Moments life, Place until);
     bool undecided(Moments life);
+    bool interleaved();
 
     // history_reads.cpp
     bool reread(Moments life, Place until);
@@ -70,6 +74,7 @@ private:
     bool done_on_two_paths();
     bool retried_elsewhere(Moments life);
     void add_handover(const Moment& poll, trace::Name successor, Moments meanwhile);
+    bool was_reset_between(const Moment& earlier, const Moment& commit) const;
     void add_rewind(const Moment& earlier, const Moment& again);
     bool is_shared(const Moment& record) const;
     void add_lock_end(const Moment& end, trace::ShareCause why, Place from);
@@ -97,6 +102,7 @@ private:
     const cause::ScenarioSettings& settings_;
     const Example& example_;
     std::vector<RecordId> records_;  // the example's, or the results that a processor made of them
+    std::vector<RecordId> names_;    // for each of them, the example's record that it stands for
     std::vector<std::vector<Moment>> lives_;
     trace::Name group_;
     std::set<trace::Name> readers_;  // empty: every consumer

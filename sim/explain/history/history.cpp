@@ -1,4 +1,7 @@
 #include "sim/explain/history/historian.h"
+
+#include <algorithm>
+
 #include "sim/judge/trace/causes/ancestors.h"
 
 namespace brokerscope::sim::narrative {
@@ -21,12 +24,14 @@ Historian::Historian(const Evidence& run, const cause::ScenarioSettings& setting
                 const RecordId result{one.client, one.get<trace::RecordDerived>().record};
                 const std::vector<Moment> own = run.life(result);
                 const auto is_named = [&](const Moment& at) {
-                    return is_in_topic(at) && (example.seen.offsets.empty() ||
-                                               contains(example.seen.offsets, at.offset.value));
+                    return is_in_topic(at) &&
+                           (example.seen.offsets.empty() ||
+                            std::ranges::contains(example.seen.offsets, at.offset.value));
                 };
                 if (first_where(own, is_named) != nullptr) records_.push_back(result);
             }
         if (records_.size() == known) records_.push_back(record);
+        names_.resize(records_.size(), record);
     }
     for (const RecordId& record : records_) lives_.push_back(run.life(record));
 }
@@ -67,7 +72,7 @@ const Moment* Historian::process_end(trace::Name node, Place from, Place until) 
 
 void Historian::note(const Mechanism* mechanism, const Moment& moment, Finding details) {
     if (mechanism == nullptr || (mechanism->is_delay && !is_waiting_) ||
-        contains(history_.findings, mechanism, &Finding::mechanism))
+        std::ranges::contains(history_.findings, mechanism, &Finding::mechanism))
         return;
     details.mechanism = mechanism;
     details.moment = moment;
@@ -92,7 +97,7 @@ void Historian::add(const Moment* moment) {
         name_mechanism(one);
         if (!one.is<trace::FaultTouched, trace::IsrProposed>()) mention(&one);
         if (const auto* fired = one.as<trace::FaultFired>();
-            fired != nullptr && !contains(history_.faults, fired->fault))
+            fired != nullptr && !std::ranges::contains(history_.faults, fired->fault))
             history_.faults.push_back(fired->fault);
     }
     mention(moment);
@@ -121,6 +126,8 @@ bool Historian::follow(cause::Symptoms symptom) {
         case of::skipped: found = skipped(life); break;
         case of::reordered: found = reordered(); break;
         case of::undecided:
+            found = example_.is_write_cycle && interleaved();
+            if (found) break;
             for (const Moments one : lives_) found = undecided(one) || found;
             break;
         case of::slow_write:
@@ -134,6 +141,23 @@ bool Historian::follow(cause::Symptoms symptom) {
     }
     if (found) history_.symptoms |= symptom;
     return found;
+}
+
+/// The graph joins a recovery to all damage on its disk. The reruns know which of it mattered.
+void Historian::drop_harmless_damage(const cause::Faults& needed) {
+    const auto is_harmless = [&](const Moment& moment) {
+        if (!moment.is<trace::DiskDamaged>()) return false;
+        const auto may_have_done_it = [&](const Moment& one) {
+            // A power loss damages what was being written.
+            if (one.is<trace::NodeCrashed>()) return one.time() == moment.time();
+            const auto* fired = one.as<trace::FaultFired>();
+            return fired != nullptr && std::ranges::contains(needed, fired->fault) &&
+                   run_.text(fired->action).starts_with("disk.");
+        };
+        return first_where(run_.changes, may_have_done_it) == nullptr;
+    };
+    std::erase_if(history_.findings, [&](const Finding& one) { return is_harmless(one.moment); });
+    std::erase_if(history_.steps, [&](const auto& one) { return is_harmless(one.second.moment); });
 }
 
 void Historian::add_faults(const cause::Faults* needed) {
@@ -153,6 +177,7 @@ void Historian::add_faults(const cause::Faults* needed) {
                 mention(&one);
         return;
     }
+    drop_harmless_damage(*needed);
     for (const std::int32_t fault : *needed) {
         const Moment* firing = last_where(changes(0, until), fired(fault));
         for (const auto& [place, step] : history_.steps)
@@ -178,6 +203,11 @@ History Historian::finish() && {
         }
     }
     for (const Place place : firings) history_.steps.erase(place);
+    for (std::size_t i = 0; i < lives_.size(); ++i)
+        for (const Moment& one : lives_[i])
+            if (const auto step = history_.steps.find(one.place);
+                step != history_.steps.end() && !step->second.record)
+                step->second.record = names_[i];
     std::ranges::stable_sort(history_.findings, {},
                              [](const Finding& one) { return one.moment.place; });
     for (const Finding& finding : history_.findings)

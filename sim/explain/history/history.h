@@ -15,6 +15,7 @@ struct Step {
     bool is_decisive = false;  ///< false: it only leads to one that is
     bool is_injected = false;  ///< it is the direct effect of a fault
     std::int64_t repeats = 1;
+    std::optional<RecordId> record = {};  ///< of the example, if the event is part of its life
 };
 
 /// A mechanism, and the event that shows it.

@@ -1,6 +1,9 @@
 // The mechanism that a single event shows: the timeout or limit on which the core acted.
 
 #include "sim/explain/history/historian.h"
+
+#include <algorithm>
+
 #include "sim/judge/trace/event_text.h"
 
 namespace brokerscope::sim::narrative {
@@ -35,7 +38,8 @@ bool Historian::note_small_isr(const Moment& moment) {
 
 /// If the application was still working on the records of one poll at `timeout`.
 void Historian::note_long_poll(const Moment& timeout) {
-    if (contains(history_.findings, row_called("long-poll"), &Finding::mechanism)) return;
+    if (std::ranges::contains(history_.findings, row_called("long-poll"), &Finding::mechanism))
+        return;
     Moment poll;
     Finding work;
     for (Place place = 0; place < run_.end(); ++place) {

@@ -2,6 +2,8 @@
 
 #include "sim/explain/history/historian.h"
 
+#include <algorithm>
+
 namespace brokerscope::sim::narrative {
 
 namespace {
@@ -92,6 +94,15 @@ void Historian::add_handover(const Moment& poll, trace::Name successor, Moments 
         add(first<trace::ApplicationStopped>(changes(left->place), is_own));
 }
 
+/// Whether an operator, and no member of the group, has made the second commit.
+bool Historian::was_reset_between(const Moment& earlier, const Moment& commit) const {
+    return !readers_.contains(commit.get<trace::OffsetsCommitted>().client) &&
+           first<trace::FaultFired>(changes(earlier.place, commit.place), [&](const Moment& one) {
+               return run_.text(one.get<trace::FaultFired>().action) ==
+                      scenario::ResetOffsets::word;
+           }) != nullptr;
+}
+
 /// Why the poll `again` returned the same offset as the poll `earlier`.
 void Historian::add_rewind(const Moment& earlier, const Moment& again) {
     history_.symptoms |= cause::symptom::reread;
@@ -140,6 +151,8 @@ void Historian::add_rewind(const Moment& earlier, const Moment& again) {
         add(reset, "not-committed");
     else if (past == nullptr)
         add(reset);
+    else if (past != stored && commit != nullptr && was_reset_between(*past, *stored))
+        add(stored, "offsets-reset");
     else if (past != stored && commit != nullptr)
         add(stored, "commit-went-back");
     else
@@ -165,7 +178,7 @@ void Historian::note_work_after_revoke(Moments life, const Moment* done) {
 std::vector<Moment> Historian::effects_along_the_way() const {
     std::vector<Moment> effects;
     if (example_.records.empty()) return effects;
-    RecordId origin = example_.records.front();
+    RecordId origin = example_.records.back();  // of a pair, the late one
     while (const std::optional<RecordId> source = run_.graph.index().source_of(origin))
         origin = *source;
     constexpr std::size_t copies_max = 64;
@@ -174,7 +187,8 @@ std::vector<Moment> Historian::effects_along_the_way() const {
         for (const Moment& one : run_.life(copies[i])) {
             if (one.is<trace::RecordEffect>()) effects.push_back(one);
             if (const auto* copy = one.as<trace::RecordDerived>();
-                copy != nullptr && !contains(copies, RecordId{one.client, copy->record}))
+                copy != nullptr &&
+                !std::ranges::contains(copies, RecordId{one.client, copy->record}))
                 copies.push_back({one.client, copy->record});
         }
     std::ranges::sort(effects, {}, &Moment::place);
@@ -345,7 +359,8 @@ bool Historian::skipped(Moments life) {
 }
 
 bool Historian::reordered() {
-    if (lives_.size() < 2) return !lives_.empty() && retried_elsewhere(lives_.front());
+    if (!lives_.empty() && retried_elsewhere(lives_.back())) return true;
+    if (lives_.size() < 2) return false;
     // The first record is the one that came too early.
     const Moments early = lives_.front(), late = lives_.back();
     const auto write_of = [&](Moments life) {

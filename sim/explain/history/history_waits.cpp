@@ -3,6 +3,8 @@
 
 #include "sim/explain/history/historian.h"
 
+#include <algorithm>
+
 namespace brokerscope::sim::narrative {
 
 bool Historian::is_waiter(const Wait& wait, const Moment& moment) const {
@@ -60,7 +62,7 @@ void Historian::add_outages(const Wait& wait) {
                                                 one.time() < wait.from.time() + wait.length() / 2;
                                      }) == nullptr)
             add(&since, "static-member");
-        if (contains(controllers, node, &scenario::Controller::id) &&
+        if (std::ranges::contains(controllers, node, &scenario::Controller::id) &&
             2 * ++controllers_down >= controllers.size())
             add(&since, "no-controller");
     };

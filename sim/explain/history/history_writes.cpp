@@ -2,7 +2,28 @@
 
 #include "sim/explain/history/historian.h"
 
+#include <algorithm>
+
+#include "sim/judge/trace/batch_identity.h"
+
 namespace brokerscope::sim::narrative {
+
+/// Whether several replicas had the record, and each lost it with its page cache.
+bool Historian::all_lost_power(Moments life, const Moment& recovery) const {
+    std::set<trace::Name> replicas;
+    for (const Moment& copy : between(life, 0, recovery.place)) {
+        if (!copy.is<trace::BatchAppended>()) continue;
+        const auto is_own = [&](const Moment& one) { return one.client == copy.client; };
+        const Moment* crash =
+            first<trace::NodeCrashed>(changes(copy.place, recovery.place), is_own);
+        if (crash == nullptr || !crash->get<trace::NodeCrashed>().power ||
+            first<trace::LogRecovered>(between(life, crash->place), is_own) == nullptr ||
+            value(copy, Scope::topic, "flush.messages") == "1")
+            return false;
+        replicas.insert(copy.client);
+    }
+    return replicas.size() > 1;
+}
 
 /// The first leader without the record, and how that leader or the old one lost it.
 void Historian::add_erasure(Moments life, const Moment& write) {
@@ -31,7 +52,9 @@ void Historian::add_erasure(Moments life, const Moment& write) {
     if (leader == nullptr) add(deletion);
     add(leader, "not-on-leader");
     const Moment* own = leader == nullptr ? nullptr : last_at(leader->client, leader->place);
-    if (own != nullptr && own->is<trace::LogRecovered>())
+    if (own != nullptr && own->is<trace::LogRecovered>() && all_lost_power(life, *own))
+        add(own, "not-flushed");
+    else if (own != nullptr && own->is<trace::LogRecovered>())
         add(own, "not-on-disk");
     else if (own != nullptr && own->is<trace::LogTruncated>())
         add(own, "truncated");
@@ -48,7 +71,13 @@ bool Historian::erased(Moments life) {
                                 value(*acknowledged, Scope::producer, "acks") != "all";
     if (write == nullptr) {
         if (acknowledged == nullptr) return false;
-        mention(last<trace::BatchSent>(life));
+        const Moment* sent = last<trace::BatchSent>(life);
+        // Only for a retry does a leader name an offset without writing the batch.
+        if (sent != nullptr && sent->get<trace::BatchSent>().producer_id.value >= 0 &&
+            acknowledged->offset >= core::Offset{0})
+            add(sent, "sequence-reused");
+        else
+            mention(sent);
         add(last<trace::ProduceHandled>(life));
         if (is_unconfirmed)
             add(acknowledged, "not-acknowledged");
@@ -148,7 +177,8 @@ bool Historian::sent_again(Moments life, Place until) {
 bool Historian::rewritten(Moments life) {
     const std::vector<std::int64_t>& offsets = example_.seen.offsets;
     const auto is_named = [&](const Moment& one) {
-        return one.is_write() && (offsets.size() < 2 || contains(offsets, one.offset.value));
+        return one.is_write() &&
+               (offsets.size() < 2 || std::ranges::contains(offsets, one.offset.value));
     };
     const Moment* once = first_where(life, is_named);
     const Moment* again = once == nullptr ? nullptr : first_where(life, [&](const Moment& one) {
@@ -192,7 +222,18 @@ bool Historian::emitted_twice() {
     if (again == nullptr || again == first<trace::RecordDerived>(input)) return false;
     const Moment* write = first_where(lives_.back(), &Moment::is_write);
     if (records_.size() > 1 && write != nullptr) {
-        add(first_where(lives_.front(), &Moment::is_write));
+        const auto effect_in = [&](Moments life) {
+            return first<trace::RecordEffect>(life,
+                                              [&](const Moment& one) { return is_reader(one); });
+        };
+        // Side effects say more than the writes that led to them.
+        if (effect_in(lives_.front()) != nullptr && effect_in(lives_.back()) != nullptr) {
+            mention(first_where(lives_.front(), &Moment::is_write));
+            add(effect_in(lives_.front()));
+            add(effect_in(lives_.back()));
+        } else {
+            add(first_where(lives_.front(), &Moment::is_write));
+        }
         if (first<trace::MarkerAppended>(lives_.front(), [](const Moment& one) {
                 return !one.get<trace::MarkerAppended>().commit;
             }) != nullptr)
@@ -217,6 +258,32 @@ bool Historian::emitted_twice() {
     return true;
 }
 
+/// Each of two transactions wrote to a partition after the other one.
+bool Historian::interleaved() {
+    if (lives_.size() != 2) return false;
+    const std::array writes{first_where(lives_[0], &Moment::is_write),
+                            first_where(lives_[1], &Moment::is_write)};
+    if (writes[0] == nullptr || writes[1] == nullptr) return false;
+    const TraceIndex& index = run_.graph.index();
+    std::vector<std::pair<Moment, RecordId>> followers;
+    for (std::size_t i = 0; i < 2; ++i)
+        for (Place place = writes[i]->place + 1; place < run_.end(); ++place) {
+            const Moment one = moment_at(run_.reader, place);
+            if (!one.is_write() || one.partition != writes[i]->partition) continue;
+            const auto record = index.record_at(identity_of(index, one.event), 0);
+            if (!record || record->client != records_[1 - i].client) continue;
+            followers.emplace_back(one, *record);
+            break;
+        }
+    if (followers.size() < 2) return false;
+    for (const Moment* write : writes) add(write);
+    for (const auto& [write, record] : followers) {
+        add(&write, "interleaved");
+        history_.steps.at(write.place).record = record;
+    }
+    return true;
+}
+
 bool Historian::undecided(Moments life) {
     const Moment* sent = first<trace::RecordSent, trace::BatchSent>(life);
     const Moment* write = first_where(life, &Moment::is_write);
@@ -237,9 +304,13 @@ bool Historian::undecided(Moments life) {
         add(poll, "read-uncommitted");
     if (marker == nullptr) {
         if (value(*sent, Scope::producer, "transactional.id").empty()) return true;
-        mention(last<trace::MarkerAppended>(
-            changes(sent->place, write->place),
-            [&](const Moment& one) { return one.partition == write->partition; }));
+        const Moment* earlier =
+            last<trace::MarkerAppended>(changes(sent->place, write->place), [&](const Moment& one) {
+                return one.partition == write->partition &&
+                       one.get<trace::MarkerAppended>().producer_id ==
+                           write->get<trace::BatchAppended>().producer_id;
+            });
+        add(earlier, "marker-first");
         add(write, "no-marker");
         return true;
     }

@@ -3,7 +3,6 @@
 // ConsumerCoordinator.java, or AbstractHeartbeatRequestManager.java and CommitRequestManager.java.
 
 #include "sim/explain/kafka_logs/kafka_log_writer.h"
-#include "sim/explain/rerun/contains.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>

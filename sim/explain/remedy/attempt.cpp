@@ -1,5 +1,4 @@
 #include "sim/explain/remedy/attempt.h"
-#include "sim/explain/rerun/contains.h"
 #include "sim/explain/rerun/delivery.h"
 #include "sim/scenario/check_table.h"
 
@@ -12,7 +11,8 @@ bool is_only_a_precursor(const Harm& harm) {
     constexpr Check precursors[] = {
         Check::dup_delivery, Check::commit_ahead, Check::commit_regress, Check::nonmonotonic_poll,
         Check::poll_skip,    Check::lost_silent,  Check::write_cycle};
-    return std::ranges::any_of(precursors, [&](Check check) { return harm.name == check; });
+    return harm.follows ||
+           std::ranges::any_of(precursors, [&](Check check) { return harm.name == check; });
 }
 
 /// A scenario that expects an exact number of processed records has said how many repeats it wants.
@@ -97,7 +97,10 @@ Attempt judge_attempt(const Lab& lab, const Harm& harm, const Faults& needed,
     attempt.new_harms = new_harms_in(lab.original(), after, harm);
     const CheckRow* row = row_of(harm, after.report);
     attempt.is_guaranteed = attempt.result == Attempt::Result::prevents && row != nullptr &&
-                            row->configured.given && row->promise.given;
+                            row->configured_for_readers.given && row->promise.given;
+    if (row != nullptr && !attempt.is_guaranteed)
+        attempt.doubt =
+            row->configured_for_readers.given ? row->promise : row->configured_for_readers;
     return attempt;
 }
 

@@ -27,6 +27,7 @@ struct Attempt {
     std::vector<NewHarm> new_harms = {};
     std::optional<Cost> cost = {};  ///< only for a fix
     bool is_guaranteed = false;     ///< the rerun's verdict guarantees the check
+    Promise doubt = {};             ///< why it does not, if the harm is gone
 
     bool is_clean_fix() const { return result == Result::prevents && new_harms.empty(); }
 };

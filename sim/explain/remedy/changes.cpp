@@ -1,5 +1,6 @@
 #include "sim/explain/remedy/changes.h"
-#include "sim/explain/rerun/contains.h"
+
+#include <algorithm>
 
 #include <fmt/ranges.h>
 
@@ -31,7 +32,7 @@ void add_room_for_replicas(const ScenarioSettings& settings, const scenario::Top
         std::vector<std::int32_t>& ids = lists.emplace_back();
         for (const core::BrokerId id : replicas) ids.push_back(id.value);
         for (const std::int32_t id : brokers)
-            if (ids.size() < 3 && !contains(ids, id)) ids.push_back(id);
+            if (ids.size() < 3 && !std::ranges::contains(ids, id)) ids.push_back(id);
     }
     if (!lists.empty())
         changed.push_back(
@@ -76,6 +77,24 @@ std::string spelled_for(std::string_view profile, std::string value) {
     return value.ends_with("CooperativeStickyAssignor") ? "cooperative-sticky" : value;
 }
 
+/// Clients with the same side effect get the same database, so that they share its inbox.
+std::string new_database_of(const ScenarioSettings& settings, const std::string& target) {
+    std::vector<std::pair<std::string, std::string>> databases;
+    for (const scenario::Client* client : settings.clients()) {
+        if (!client->consumer) continue;
+        const scenario::Process& process = client->consumer->process;
+        if (!process.given || !process.emit.empty()) continue;
+        const std::string group = client->consumer->group();
+        const std::string reader = group.empty() ? client->family : group;
+        const std::pair work(process.effect, process.effect.empty() ? reader : "");
+        if (!std::ranges::contains(databases, work)) databases.push_back(work);
+        if (client->family != target) continue;
+        if (const auto number = std::ranges::find(databases, work) - databases.begin(); number > 0)
+            return fmt::format("effects-{}", number + 1);
+    }
+    return "effects";
+}
+
 void add_change(const ScenarioSettings& settings, const Remedy& row, const std::string& target,
                 Changes& changes) {
     const std::string_view first = row.edits.front().key;
@@ -90,11 +109,13 @@ void add_change(const ScenarioSettings& settings, const Remedy& row, const std::
         };
         for (const NewValue& one : changes_of(row, lookup)) {
             const std::string key = replaced(one.key, '*', item);
+            std::string value = replaced(one.value, '$', target);
+            if (value.contains('@'))
+                value = replaced(value, '@', new_database_of(settings, target));
             if (one.value != "null" || change.settings.empty() ||
                 settings.is_written(one.scope, target, key))
                 change.settings.push_back(
-                    settings.change(one.scope, target, key,
-                                    spelled_for(profile, replaced(one.value, '$', target))));
+                    settings.change(one.scope, target, key, spelled_for(profile, value)));
         }
     }
     if (change.settings.empty() || change.settings.front().value == change.settings.front().was ||
@@ -104,7 +125,7 @@ void add_change(const ScenarioSettings& settings, const Remedy& row, const std::
         keep_first_partition(settings, *settings.scenario().topic(target), change.settings);
     if (first == "replication.factor")
         add_room_for_replicas(settings, *settings.scenario().topic(target), change.settings);
-    if (!contains(changes, change)) changes.push_back(std::move(change));
+    if (!std::ranges::contains(changes, change)) changes.push_back(std::move(change));
 }
 
 std::vector<std::string> targets_of(Scope scope, const ScenarioSettings& settings,
@@ -122,6 +143,15 @@ std::vector<std::string> targets_of(Scope scope, const ScenarioSettings& setting
             std::ranges::any_of(leads.topics, [&](const std::string& topic) {
                 return settings.uses(*client, topic);
             }))
+            targets.push_back(client->family);
+    // Clients that share a database can change it only together.
+    const auto database_of = [&](const std::string& name) {
+        return settings.get(Scope::application, name, "process.sink.sqlite").value_or("");
+    };
+    for (const scenario::Client* client : settings.clients())
+        if (client->consumer && client->consumer->process.sink &&
+            !std::ranges::contains(targets, client->family) &&
+            std::ranges::contains(targets, client->consumer->process.sink->table, database_of))
             targets.push_back(client->family);
     std::ranges::stable_partition(
         targets, [&](const std::string& name) { return !leads.clients.contains(name); });
@@ -146,6 +176,68 @@ Changes throttled_moves(const scenario::Scenario& scenario) {
     return changes;
 }
 
+constexpr std::string_view postponed_key = "shutdown.at";
+
+/// Empty unless the action takes down one broker, which it names.
+std::string broker_stopped_by(const scenario::Scenario& scenario, const scenario::Action& action) {
+    scenario::NodeRefs nodes;
+    if (const auto* shutdown = std::get_if<scenario::Shutdown>(&action.what))
+        nodes = shutdown->node;
+    if (const auto* crash = std::get_if<scenario::Crash>(&action.what)) nodes = crash->node;
+    if (const auto* power = std::get_if<scenario::PowerLoss>(&action.what)) nodes = power->node;
+    const bool is_broker =
+        nodes.size() == 1 && nodes.front().kind == scenario::NodeRef::Kind::id &&
+        std::ranges::contains(scenario.cluster.brokers, nodes.front().name, &scenario::Broker::id);
+    return is_broker ? nodes.front().name : "";
+}
+
+/// An operator chooses when to stop a broker. Each shutdown that overlaps an earlier outage waits
+/// for its end, and for the returning broker to catch up.
+Changes separated_outages(const scenario::Scenario& scenario,
+                          const std::set<std::int32_t>& needed) {
+    constexpr core::Duration catching_up = core::seconds(10);
+    struct Outage {
+        core::Instant start;
+        core::Duration length;
+        std::size_t fault = 0;
+        std::string broker;
+    };
+    std::vector<Outage> outages;
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+        const scenario::Fault& fault = scenario.faults[i];
+        const auto* start = std::get_if<scenario::AtInstant>(&fault.trigger);
+        const auto* length = std::get_if<scenario::Latency>(&fault.end);
+        const std::string broker = broker_stopped_by(scenario, fault.action);
+        if (!broker.empty() && start != nullptr && !start->drawn && length != nullptr &&
+            length->shape == scenario::Latency::Shape::constant)
+            outages.push_back({start->at, length->first, i, broker});
+    }
+    // If one outage is enough for the harm, moving it would help only by luck.
+    if (std::ranges::count_if(outages, [&](const Outage& one) {
+            return needed.contains(static_cast<std::int32_t>(one.fault));
+        }) < 2)
+        return {};
+    std::ranges::stable_sort(outages, {}, &Outage::start);
+    Change change;
+    std::optional<core::Instant> in_sync;
+    for (Outage& outage : outages) {
+        if (std::holds_alternative<scenario::Shutdown>(scenario.faults[outage.fault].action.what) &&
+            in_sync && outage.start < *in_sync) {
+            outage.start = *in_sync;
+            const std::string time = scenario::to_string(core::Duration{outage.start.ns});
+            change.settings.push_back(
+                {.scope = Scope::application,
+                 .target = outage.broker,
+                 .key = std::string(postponed_key),
+                 .value = time,
+                 .option = fmt::format("faults.{}.at={}", outage.fault, time)});
+        }
+        in_sync =
+            std::max(in_sync.value_or(outage.start), outage.start + outage.length + catching_up);
+    }
+    return change.settings.empty() ? Changes{} : Changes{change};
+}
+
 /// Consumers with the same side effect join the group of the first, and so use its offsets.
 Changes joined_groups(const ScenarioSettings& settings) {
     std::map<std::string, std::string> groups;
@@ -166,7 +258,7 @@ Changes joined_groups(const ScenarioSettings& settings) {
 }  // namespace
 
 std::vector<Changes> changes_for(const ScenarioSettings& settings, const Leads& leads) {
-    std::vector<Changes> all;
+    std::vector<Changes> all{separated_outages(settings.scenario(), leads.faults)};
     if (leads.clues.contains("reassign") && (leads.symptoms & symptom::slow) != 0)
         all.push_back(throttled_moves(settings.scenario()));
     if (leads.clues.contains("two-groups")) all.push_back(joined_groups(settings));
@@ -182,6 +274,8 @@ std::vector<Changes> changes_for(const ScenarioSettings& settings, const Leads& 
     return all;
 }
 
+bool is_postponement(const Setting& setting) { return setting.key == postponed_key; }
+
 std::vector<Setting> settings_of(const Changes& changes) {
     std::vector<Setting> all;
     const auto place_of = [](const Setting& one) {
@@ -189,7 +283,7 @@ std::vector<Setting> settings_of(const Changes& changes) {
     };
     for (const Change& change : changes)
         for (const Setting& setting : change.settings)
-            if (!contains(all, place_of(setting), place_of)) all.push_back(setting);
+            if (!std::ranges::contains(all, place_of(setting), place_of)) all.push_back(setting);
     return all;
 }
 

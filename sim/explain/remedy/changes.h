@@ -13,6 +13,7 @@ struct Leads {
     std::set<std::string, std::less<>> clues = {};    ///< see `Remedy::clues`
     std::set<std::string, std::less<>> topics = {};   ///< empty: all
     std::set<std::string, std::less<>> clients = {};  ///< that decisive events name, by family
+    std::set<std::int32_t> faults = {};               ///< that reruns have shown to be needed
 };
 
 /// One remedy for one client or topic.
@@ -25,6 +26,9 @@ using Changes = std::vector<Change>;
 
 /// For each row that fits the leads, its changes. Those for `leads.clients` come last.
 std::vector<Changes> changes_for(const ScenarioSettings& settings, const Leads& leads);
+
+/// Whether it makes a broker's shutdown wait for the end of another broker's outage.
+bool is_postponement(const Setting& setting);
 
 /// If two changes set the same key, the first one counts.
 std::vector<Setting> settings_of(const Changes& changes);

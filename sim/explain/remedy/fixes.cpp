@@ -1,6 +1,8 @@
 #include "sim/explain/remedy/fixes.h"
+
+#include <algorithm>
+
 #include "core/config/config_table.h"
-#include "sim/explain/rerun/contains.h"
 #include "sim/explain/rerun/minimize.h"
 
 namespace brokerscope::sim::cause {
@@ -62,7 +64,7 @@ public:
         for (const Changes& changes : candidates) {
             if (has_tradeoff(changes) || lab_.run(options_of(changes)) == nullptr) continue;
             for (const Change& change : changes)
-                if (!contains(all, change)) all.push_back(change);
+                if (!std::ranges::contains(all, change)) all.push_back(change);
         }
         if (judged(all).result <= Attempt::Result::reduces) add(all);
     }
@@ -91,7 +93,9 @@ private:
         std::ranges::stable_sort(order, std::greater{}, &Change::remedy);
         const auto only = [&](const Changes& kept) {
             Changes changes = whole.changes;
-            std::erase_if(changes, [&](const Change& change) { return !contains(kept, change); });
+            std::erase_if(changes, [&](const Change& change) {
+                return !std::ranges::contains(kept, change);
+            });
             return judged(changes);
         };
         return only(minimize(order, 1, [&](const Changes& kept) {
@@ -107,7 +111,7 @@ private:
         Attempt attempt = judged(changes);
         if (attempt.outcome == nullptr) return;
         if (attempt.result <= Attempt::Result::reduces) attempt = minimized(attempt);
-        if (contains(attempts, attempt.outcome, &Attempt::outcome)) return;
+        if (std::ranges::contains(attempts, attempt.outcome, &Attempt::outcome)) return;
         attempts.push_back(std::move(attempt));
         std::ranges::stable_sort(attempts, {}, [](const Attempt& one) {
             return std::tuple(one.result, has_tradeoff(one.changes), !one.new_harms.empty());

@@ -23,7 +23,7 @@ struct Edit {
     Op op = Op::set;
     Scope scope = Scope::producer;
     std::string_view key;         ///< a `*` in a path stands for each item
-    std::string_view value = {};  ///< `$` stands for the name of the client
+    std::string_view value = {};  ///< `$`: the name of the client; `@`: of its new database
 };
 
 struct Remedy {

@@ -91,7 +91,7 @@ std::vector<Remedy> for_share_groups() {
          {{set, group, "share.isolation.level", "read_committed"}}},
         {"finish-before-poll",
          any,
-         "accepted-early|worked-after-revoke",
+         "accepted-early|worked-after-revoke|not-committed",
          {{replace, application, R"(process."hands.over")", "false"}}},
     };
 }
@@ -166,11 +166,8 @@ std::vector<Remedy> durability() {
          erased,
          "power-loss",
          {{set, topic, "flush.messages", "1"}},
-         msg("Kafka acknowledges a write once it is in the replicas' page caches, without fsync. "
-             "This "
-             "change adds an fsync to every write, which costs much throughput. The usual "
-             "protection "
-             "is replicas on separate power supplies.")},
+         msg("An fsync for every write costs much throughput. The usual protection is replicas on "
+             "separate power supplies.")},
         {"three-controllers",
          delayed,
          "no-controller",
@@ -356,7 +353,7 @@ std::vector<Remedy> processing() {
          {{require, application, "process", "*"},
           {require, application, "process.emit", ""},
           {require, application, "process.sink", ""},
-          {set, application, "process.sink", "{sqlite: effects, inbox: insert-first}"}},
+          {set, application, "process.sink", "{sqlite: @, inbox: insert-first}"}},
          msg("An inbox is a deduplication table in the side effect's own database.")},
     };
 }

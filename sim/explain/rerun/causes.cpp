@@ -1,5 +1,7 @@
 #include "sim/explain/rerun/causes.h"
-#include "sim/explain/rerun/contains.h"
+
+#include <algorithm>
+
 #include "sim/explain/rerun/delivery.h"
 #include "sim/explain/rerun/minimize.h"
 #include "sim/scenario/write/writer.h"
@@ -12,7 +14,7 @@ namespace {
 
 template <class Item>
 std::vector<Item> minus(std::vector<Item> all, const std::vector<Item>& some) {
-    std::erase_if(all, [&](const Item& item) { return contains(some, item); });
+    std::erase_if(all, [&](const Item& item) { return std::ranges::contains(some, item); });
     return all;
 }
 
@@ -25,14 +27,15 @@ bool is_same_incident(const Harm& harm, const std::vector<CheckRow::Seen>& cases
                    harm.stall.from < stall.to;
         });
     if (harm.kind == Harm::Kind::stopped)
-        return contains(rerun.report.clients, harm.reason, &ClientRow::stopped_by);
+        return std::ranges::contains(rerun.report.clients, harm.reason, &ClientRow::stopped_by);
     return cases.empty() || std::ranges::any_of(cases, [&](const CheckRow::Seen& one) {
                return has_case(harm, one, rerun);
            });
 }
 
 /// Minimizes `candidates`. The faults in `causes.repairs` stay, and all others are removed.
-void minimize_faults(Lab& lab, const Harm& harm, Faults candidates, Causes& causes) {
+void minimize_faults(Lab& lab, const Harm& harm, Faults candidates, const Faults& late,
+                     Causes& causes) {
     const std::vector<CheckRow::Seen> cases = cases_of(harm, lab.original());
     Faults all;
     for (const FaultRow& row : lab.original().report.faults) all.push_back(row.fault);
@@ -48,10 +51,11 @@ void minimize_faults(Lab& lab, const Harm& harm, Faults candidates, Causes& caus
             return rerun != nullptr && persists(harm, *rerun) &&
                    (!needs_same_incident || is_same_incident(harm, cases, *rerun));
         };
-        candidates =
-            suffice({})
-                ? Faults{}
-                : minimize(candidates, std::max<std::size_t>(candidates.size() / 4, 1), suffice);
+        if (suffice({})) candidates.clear();
+        // One rerun drops them all, which matters when the budget allows only a few.
+        if (const Faults early = minus(candidates, late); early != candidates && suffice(early))
+            candidates = early;
+        candidates = minimize(candidates, std::max<std::size_t>(candidates.size() / 4, 1), suffice);
     }
     std::ranges::sort(candidates);
     causes.is_minimal = std::ranges::all_of(candidates, [&](std::int32_t fault) {
@@ -60,6 +64,10 @@ void minimize_faults(Lab& lab, const Harm& harm, Faults candidates, Causes& caus
     causes.only_faults = options_for(candidates);
     causes.with_only_faults = lab.run(causes.only_faults);
     causes.with_no_fault = lab.run(options_for({}));
+    // Even without a rerun, a fault cannot have caused what happened before it.
+    if (const Faults early = minus(candidates, late);
+        causes.only_faults.empty() && !early.empty() && lab.run(options_for(early)) == nullptr)
+        candidates = early;
     causes.faults = std::move(candidates);
     ASSERT(causes.with_only_faults != nullptr, "the faults that are kept have not been run");
 }
@@ -180,7 +188,8 @@ Options without_faults(const scenario::Scenario& scenario, const Faults& faults)
     return removes_all ? Options{"faults=[]"} : options;
 }
 
-Causes find_causes(Lab& lab, const Harm& harm, const ScenarioSettings& settings) {
+Causes find_causes(Lab& lab, const Harm& harm, const ScenarioSettings& settings,
+                   const Faults& late) {
     Causes causes;
     Faults failures, starts;
     for (const FaultRow& row : lab.original().report.faults) {
@@ -191,11 +200,11 @@ Causes find_causes(Lab& lab, const Harm& harm, const ScenarioSettings& settings)
             starts.push_back(row.fault);
     }
     lab.renew_budget();
-    minimize_faults(lab, harm, failures, causes);
+    minimize_faults(lab, harm, failures, late, causes);
     if (causes.faults.empty() && !starts.empty()) {
         // With no failure left to repair, a start is an event in its own right.
         causes.repairs = minus(causes.repairs, starts);
-        minimize_faults(lab, harm, starts, causes);
+        minimize_faults(lab, harm, starts, late, causes);
     }
     lab.renew_budget();
     minimize_settings(lab, harm, settings, causes);

@@ -26,7 +26,10 @@ struct Causes {
     const Outcome* with_no_fault = nullptr;  ///< null if it could not be run
 };
 
-Causes find_causes(Lab& lab, const Harm& harm, const ScenarioSettings& settings);
+/// `late` are the faults that first fire after the harm has shown. They are the first to be
+/// dropped.
+Causes find_causes(Lab& lab, const Harm& harm, const ScenarioSettings& settings,
+                   const Faults& late = {});
 
 /// Disables faults in place, so that the others keep their numbers, names and random draws.
 Options without_faults(const scenario::Scenario& scenario, const Faults& faults);

@@ -24,6 +24,9 @@ Delivery delivery_of(const Report& report, std::string_view topic) {
     const auto add = [&](const AccountEntry& entry) {
         sum.total += entry.total;
         sum.delivered += entry[RecordEnd::once].count + entry[RecordEnd::repeated].count;
+        sum.once += entry[RecordEnd::once].count;
+        sum.withdrawn +=
+            entry[RecordEnd::done_but_aborted].count + entry[RecordEnd::done_but_rolled_back].count;
     };
     const auto fits = [&](const AccountEntry& entry) {
         return topic.empty() || entry.topic == topic;
@@ -49,7 +52,11 @@ bool delivers_no_less(const scenario::Scenario& scenario, const Report& before,
                        client.consumer->process.dead_letter == entry.topic;
             });
         const Delivery was = delivery_of(before, entry.topic), is = delivery_of(after, entry.topic);
-        return is.delivered >= was.delivered || (has_dead_letters && is.missing() <= was.missing());
+        // An aborted record counts as delivered only while it is repeated.
+        const bool only_repeats_less =
+            is.once >= was.once && is.delivered + is.withdrawn >= was.delivered + was.withdrawn;
+        return is.delivered >= was.delivered || only_repeats_less ||
+               (has_dead_letters && is.missing() <= was.missing());
     });
 }
 

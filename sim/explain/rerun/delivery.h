@@ -10,6 +10,9 @@ namespace brokerscope::sim::cause {
 struct Delivery {
     std::int64_t delivered = 0;  ///< at least once
     std::int64_t total = 0;
+    std::int64_t once = 0;
+    std::int64_t withdrawn = 0;  ///< processed once, although their transactions were aborted
+
     std::int64_t missing() const { return total - delivered; }
 };
 

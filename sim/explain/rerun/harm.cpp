@@ -60,6 +60,12 @@ const CheckSymptoms& symptoms_row(std::string_view name) {
     return *row;
 }
 
+bool is_cause_in(const Report& report, std::string_view check) {
+    return std::ranges::any_of(report.guarantees, [&](const GuaranteeRow& row) {
+        return std::ranges::count(row.causes, check, &GuaranteeRow::Cause::accepted_by) > 0;
+    });
+}
+
 void add_checks(const Report& report, std::vector<Harm>& harms) {
     for (const CheckRow& row : report.checks) {
         Harm harm{.name = row.name,
@@ -67,10 +73,11 @@ void add_checks(const Report& report, std::vector<Harm>& harms) {
                   .fails_run = !row.holds,
                   .expected = row.expected};
         if (row.found > 0 && row.is_asked && !row.kinds.empty()) {
-            const auto forbidden = std::ranges::find_if(
-                row.kinds, [](const CheckRow::Kind& one) { return one.promise.given; });
-            const CheckRow::Kind& kind =
-                forbidden == row.kinds.end() ? row.kinds.front() : *forbidden;
+            const CheckRow::Kind& kind = *std::ranges::min_element(
+                row.kinds, {},
+                [](const auto& one) { return std::pair(one.follows, !one.promise.given); });
+            harm.follows = kind.follows && row.name != Check::lost_silent;
+            if (kind.follows && row.holds && !is_cause_in(report, row.name)) continue;
             harm.who = kind.first.consumer;
             harm.topic = topic_of(kind.first.partition);
             harm.reason = kind.promise.because;
@@ -152,27 +159,50 @@ void add_from_account(const AccountEntry& entry, const GuaranteeRow::Cause& caus
         harms.push_back(std::move(harm));
 }
 
+/// Marks the harms that say more about these records than the account does, and returns whether
+/// there are any. The default guarantee does not single one out, so the nearest to the cause leads.
+bool mark_as_failing(const GuaranteeRow& row, const GuaranteeRow::Cause& cause,
+                     std::vector<Harm>& harms) {
+    const bool is_about_ends = cause.kind == GuaranteeRow::Cause::Kind::records;
+    const RecordClass of = class_of(cause.end);
+    const bool is_unfinished =
+        of == RecordClass::failed || of == RecordClass::aborted || of == RecordClass::waiting;
+    bool is_listed = false;
+    for (Harm& harm : harms) {
+        if (harm.kind == Harm::Kind::stopped ||
+            (of == RecordClass::waiting && harm.kind == Harm::Kind::check &&
+             (harm.name == Check::lost_unheard || harm.name == Check::hung_txn)))
+            harm.fails_run |= is_unfinished;
+        if ((harm.kind != Harm::Kind::check && harm.kind != Harm::Kind::failed_sends) ||
+            (harm.follows && is_about_ends))
+            continue;
+        if (harm.name == cause.accepted_by ||
+            (cause.end == RecordEnd::dead_lettered && harm.name == Check::lost_effect))
+            is_listed = harm.fails_run = true;
+        const bool is_transaction = harm.name == Check::txn_lost || harm.name == Check::torn_txn;
+        harm.fails_run |= row.is_default && is_transaction && of == RecordClass::lost;
+    }
+    return is_listed;
+}
+
 void add_account(const Report& report, std::vector<Harm>& harms) {
+    // What the scenario asks for in so many words comes before the default.
+    const bool fails_anyway = std::ranges::any_of(harms, &Harm::fails_run) ||
+                              !std::ranges::all_of(report.figures, &FigureRow::holds) ||
+                              !report.not_reached.empty();
     for (const GuaranteeRow& row : report.guarantees)
         for (const GuaranteeRow::Cause& cause : row.causes)
-            if (cause.kind < GuaranteeRow::Cause::Kind::check)
+            if (!(row.is_default && fails_anyway) && !mark_as_failing(row, cause, harms) &&
+                cause.kind < GuaranteeRow::Cause::Kind::check &&
+                cause.kind != GuaranteeRow::Cause::Kind::lost_later)
                 add_from_account(report.account[cause.entry], cause, true, harms);
-    // No check compares the effects of different groups.
-    for (const EffectEntry& effect : report.effects)
-        for (const EffectEntry::Flaw& flaw : effect.flaws)
-            if (effect.is_shared() && flaw.end == RecordEnd::repeated &&
-                std::ranges::none_of(effect.entries, [&](std::size_t entry) {
-                    return report.account[entry][RecordEnd::repeated].count > 0;
-                }))
-                add_from_account(report.account[flaw.entry],
-                                 {.end = flaw.end, .shared = effect.sum}, false, harms);
     // No check counts these. Records are expected to wait in a run that was cut short.
     using enum RecordEnd;
     const bool is_cut_short = report.verdict == RunVerdict::incomplete ||
                               std::ranges::any_of(report.clients, &ClientRow::is_real);
     for (const AccountEntry& entry : report.account)
-        for (const RecordEnd end :
-             {compacted, expired, topic_deleted, uncommitted, unprocessed, unsent})
+        for (const RecordEnd end : {compacted, tombstone_missed, expired, topic_deleted,
+                                    uncommitted, unprocessed, unsent})
             if (entry[end].count > 0 && (class_of(end) == RecordClass::removed || !is_cut_short))
                 add_from_account(entry, {.end = end}, false, harms);
 }
@@ -182,7 +212,7 @@ std::pair<Harm::Kind, std::ptrdiff_t> position_of(const Harm& harm) {
     if (harm.kind == Harm::Kind::invariant && !harm.fails_run) return {Harm::Kind::not_judged, -1};
     if (harm.kind != Harm::Kind::check) return {harm.kind, 0};
     const CheckSymptoms* row = &symptoms_row(harm.name);
-    const bool follows = row >= &symptoms_row(check_name(Check::lost_silent)) ||
+    const bool follows = harm.follows || row >= &symptoms_row(check_name(Check::lost_silent)) ||
                          harm.reason == because::still_busy_at_end ||
                          harm.reason == because::ends_unsettled;
     return {follows && !harm.fails_run ? Harm::Kind::errors : harm.kind,
@@ -252,7 +282,11 @@ std::vector<Harm> harms_of(const Outcome& outcome) {
 Symptoms symptoms_of(const Harm& harm) {
     switch (harm.kind) {
         case Harm::Kind::invariant: return symptom::erased;
-        case Harm::Kind::check: return symptoms_row(harm.name).symptoms;
+        case Harm::Kind::check:
+            if (harm.follows && harm.name == Check::lost_effect)
+                return symptom::erased | symptom::unwritten | symptom::skipped;
+            return symptoms_row(harm.name).symptoms |
+                   (harm.follows ? symptom::rewritten | symptom::reread : 0);
         case Harm::Kind::stopped: return symptom::stopped;
         case Harm::Kind::failed_sends: return symptom::unwritten;
         case Harm::Kind::records: return symptoms_of_end(harm.end);

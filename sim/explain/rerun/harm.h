@@ -35,6 +35,7 @@ struct Harm {
 
     /// records, keys: if several readers share an effect, it is counted there and not in `topic`.
     std::string effect = {};
+    bool follows = false;  ///< check: all its violations follow from another harm
 
     bool is_latency() const { return kind == Kind::figure && name.contains(".latency."); }
 };

@@ -1,12 +1,12 @@
 // Measures a harm in any run.
 
-#include "sim/explain/rerun/contains.h"
 #include "sim/explain/rerun/harm.h"
 #include "sim/explain/rerun/settings_in_force.h"
 #include "sim/scenario/metric_names.h"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <bit>
 
 namespace brokerscope::sim::cause {
@@ -18,16 +18,11 @@ std::optional<std::int64_t> figure_in(const Harm& harm, const Report& report) {
         if (row->status == Status::not_judged && row->found == 0) return std::nullopt;
         return row->found;
     }
-    if (contains(check_names, harm.name)) return std::nullopt;
+    if (std::ranges::contains(check_names, harm.name)) return std::nullopt;
     if (!scenario::find_metric_fault(harm.name)) return find_metric(report.metrics, harm.name);
     for (const FigureRow& row : report.figures)
         if (row.name == harm.name && row.scope == harm.scope) return row.found;
     return count_named(report.counts, harm.name);
-}
-
-const CountedRecords& keys_in(const Harm& harm, const AccountEntry& entry) {
-    if (harm.name == "split-keys") return entry.split_keys;
-    return entry.stale_keys.count > 0 ? entry.stale_keys : entry.stale_end;
 }
 
 /// How far a value is from being no harm.
@@ -39,6 +34,14 @@ std::int64_t excess(const Harm& harm, std::int64_t value, const Report& report) 
     const std::int64_t bound =
         is_share ? expected.value * report.counts.sent / 100 : expected.value;
     return std::max<std::int64_t>(std::abs(value - bound), 1);
+}
+
+/// All that the check still finds follows from another harm, which has its own fix.
+bool has_only_consequences(const Harm& harm, const Report& report) {
+    const CheckRow* row = row_of(harm, report);
+    return harm.kind == Harm::Kind::check && !harm.follows && harm.name != Check::lost_silent &&
+           row != nullptr && !row->kinds.empty() &&
+           std::ranges::all_of(row->kinds, &CheckRow::Kind::follows);
 }
 
 bool is_plain_time(const Harm& harm) {
@@ -53,32 +56,31 @@ std::vector<EffectEntry::Flaw> flaws_of(const Harm& harm, const Report& report) 
     const auto fits = [&](const Flaw& flaw) {
         if (!is_about_keys)
             return flaw.kind == Flaw::Kind::records && class_of(flaw.end) == class_of(harm.end);
-        return flaw.kind != Flaw::Kind::records &&
-               (flaw.kind >= Flaw::Kind::late_for_key) == (harm.name == "late-records");
+        if (harm.name == "late-records") return flaw.kind >= Flaw::Kind::late_for_key;
+        return flaw.kind ==
+               (harm.name == "split-keys" ? Flaw::Kind::split_keys : Flaw::Kind::stale_keys);
     };
     std::vector<Flaw> flaws;
+    for (std::size_t i = 0; i < report.account.size() && harm.effect.empty() && !is_about_keys;
+         ++i) {
+        const AccountEntry& entry = report.account[i];
+        for (std::size_t end = 0; end < entry.ends.size() && entry.topic == harm.topic; ++end)
+            if (Flaw flaw{
+                    .entry = i, .end = static_cast<RecordEnd>(end), .records = entry.ends[end]};
+                fits(flaw) && flaw.records.count > 0)
+                flaws.push_back(std::move(flaw));
+    }
+    // Some ends show only when a record is followed to its side effect.
+    const bool is_known = std::ranges::count(flaws, harm.end, &Flaw::end) > 0;
     for (const EffectEntry& effect : report.effects)
-        if (!harm.effect.empty() && effect.sum.effect == harm.effect)
-            std::ranges::copy_if(effect.flaws, std::back_inserter(flaws), fits);
+        for (const Flaw& flaw : effect.flaws)
+            if (fits(flaw) &&
+                (harm.effect.empty() ? report.account[flaw.entry].topic == harm.topic &&
+                                           !is_known && (is_about_keys || flaw.end == harm.end)
+                                     : effect.sum.effect == harm.effect))
+                flaws.push_back(flaw);
     // The others name the same records again.
     if (is_about_keys && !flaws.empty()) flaws.resize(1);
-    for (std::size_t i = 0; i < report.account.size() && harm.effect.empty(); ++i) {
-        const AccountEntry& entry = report.account[i];
-        if (entry.topic != harm.topic) continue;
-        if (is_about_keys) {
-            const Flaw::Kind kind = harm.name == "split-keys"    ? Flaw::Kind::split_keys
-                                    : entry.stale_keys.count > 0 ? Flaw::Kind::stale_keys
-                                                                 : Flaw::Kind::stale_end;
-            flaws.push_back({.kind = kind, .entry = i, .records = keys_in(harm, entry)});
-            continue;
-        }
-        for (std::size_t end = 0; end < entry.ends.size(); ++end)
-            if (Flaw flaw{.entry = i, .end = static_cast<RecordEnd>(end)}; fits(flaw)) {
-                flaw.records = entry.ends[end];
-                flaws.push_back(std::move(flaw));
-            }
-    }
-    std::erase_if(flaws, [](const Flaw& flaw) { return flaw.records.count == 0; });
     return flaws;
 }
 
@@ -127,6 +129,7 @@ std::optional<std::int64_t> value_of(const Harm& harm, const Outcome& outcome) {
 }
 
 bool persists(const Harm& harm, const Outcome& outcome) {
+    if (has_only_consequences(harm, outcome.report)) return false;
     const std::optional<std::int64_t> value = value_of(harm, outcome);
     const std::int64_t whole = excess(harm, harm.amount, outcome.report);
     return value && excess(harm, *value, outcome.report) >=
@@ -134,12 +137,14 @@ bool persists(const Harm& harm, const Outcome& outcome) {
 }
 
 bool is_gone(const Harm& harm, const Outcome& outcome) {
+    if (has_only_consequences(harm, outcome.report)) return true;
     const std::optional<std::int64_t> value = value_of(harm, outcome);
     return value &&
            excess(harm, *value, outcome.report) <= (is_plain_time(harm) ? harm.amount / 4 : 0);
 }
 
 bool is_reduced(const Harm& harm, const Outcome& outcome) {
+    if (has_only_consequences(harm, outcome.report)) return true;
     const std::optional<std::int64_t> value = value_of(harm, outcome);
     const std::int64_t whole = excess(harm, harm.amount, outcome.report);
     return value && excess(harm, *value, outcome.report) <= whole - (whole + 4) / 5;
@@ -188,9 +193,9 @@ bool has_case(const Harm& harm, const CheckRow::Seen& one, const Outcome& outcom
         });
     if (const CheckRow* row = row_of(harm, outcome.report))
         return std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
-            return contains(kind.first.records, label) ||
+            return std::ranges::contains(kind.first.records, label) ||
                    (!kind.first.records.empty() && sender_of(kind.first.records.back()) == sender &&
-                    contains(kind.numbers, number));
+                    std::ranges::contains(kind.numbers, number));
         });
     if (harm.kind != Harm::Kind::records && harm.kind != Harm::Kind::keys) return false;
     return std::ranges::any_of(flaws_of(harm, outcome.report), [&](const EffectEntry::Flaw& flaw) {

@@ -1,6 +1,8 @@
 #include "sim/explain/rerun/setting.h"
+
+#include <algorithm>
+
 #include "core/config/share_config.h"
-#include "sim/explain/rerun/contains.h"
 #include "sim/explain/rerun/settings_in_force.h"
 #include "sim/scenario/settings/profiles.h"
 #include "sim/scenario/settings/role_settings.h"
@@ -51,7 +53,7 @@ std::string producer_value(const scenario::Settings& own, std::string_view key) 
 bool is_part_of_the_setup(std::string_view key) {
     constexpr std::string_view keys[] = {"group.id", "transactional.id", "client.id",
                                          "enable.auto.commit", "log.dirs"};
-    return contains(keys, key) || key.ends_with("num.partitions") ||
+    return std::ranges::contains(keys, key) || key.ends_with("num.partitions") ||
            key == "default.replication.factor";
 }
 
@@ -73,7 +75,8 @@ ScenarioSettings::ScenarioSettings(const scenario::Scenario& scenario)
     : scenario_(scenario),
       document_(scenario::parse_written_document(scenario::to_yaml(scenario))) {
     for (const scenario::Client& client : scenario.clients)
-        if (!client.is_real() && !contains(clients_, client.family, &scenario::Client::family))
+        if (!client.is_real() &&
+            !std::ranges::contains(clients_, client.family, &scenario::Client::family))
             clients_.push_back(&client);
 }
 
@@ -145,7 +148,7 @@ std::optional<std::string> ScenarioSettings::get(Scope scope, std::string_view t
                                                         : default_value(scope, key);
     }
     if (scope == Scope::consumer &&
-        (share != nullptr ? contains(scenario::not_for_share_consumers, key)
+        (share != nullptr ? std::ranges::contains(scenario::not_for_share_consumers, key)
                           : core::is_share_setting(key)))
         return std::nullopt;
     if (scope == Scope::producer || scope == Scope::consumer) {
@@ -155,7 +158,7 @@ std::optional<std::string> ScenarioSettings::get(Scope scope, std::string_view t
         // (ConsumerConfig.checkUnsupportedConfigs).
         constexpr std::string_view classic_only[] = {"session.timeout.ms", "heartbeat.interval.ms",
                                                      "partition.assignment.strategy"};
-        if (scope == Scope::consumer && contains(classic_only, key) &&
+        if (scope == Scope::consumer && std::ranges::contains(classic_only, key) &&
             in_force(role_of(scope), *own, "group.protocol") == "consumer")
             return std::nullopt;
         return scope == Scope::producer ? producer_value(*own, key)
@@ -227,7 +230,7 @@ std::vector<Setting> ScenarioSettings::resets() const {
     const auto add = [&](Scope scope, std::string_view target, std::string_view key,
                          const std::string& usual) {
         Setting reset = change(scope, target, key, usual.empty() ? "null" : usual);
-        if (reset.was != usual && !is_part_of_the_setup(key) && !contains(all, reset))
+        if (reset.was != usual && !is_part_of_the_setup(key) && !std::ranges::contains(all, reset))
             all.push_back(std::move(reset));
     };
     const scenario::Cluster& cluster = scenario_.cluster;
@@ -265,11 +268,13 @@ bool ScenarioSettings::uses(const scenario::Client& client, std::string_view top
             if (more->entry.topic == topic &&
                 (more->client == client.id || more->client == client.family))
                 return true;
-    if (client.producer && contains(client.producer->send, topic, &scenario::Send::topic))
+    if (client.producer &&
+        std::ranges::contains(client.producer->send, topic, &scenario::Send::topic))
         return true;
     return client.consumer &&
-           (contains(client.consumer->subscribe, topic) || client.consumer->process.emit == topic ||
-            contains(client.consumer->assign, topic, &core::TopicPartition::topic));
+           (std::ranges::contains(client.consumer->subscribe, topic) ||
+            client.consumer->process.emit == topic ||
+            std::ranges::contains(client.consumer->assign, topic, &core::TopicPartition::topic));
 }
 
 }  // namespace brokerscope::sim::cause

@@ -29,7 +29,7 @@ cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max, core::In
         if (go_on && !go_on()) return {.end = End::interrupted, .work = listener.work()};
         if (listener.work() > work_max) return {.end = End::too_long, .work = listener.work()};
     }
-    if (!run.boot_error().empty()) return {.end = End::no_boot, .work = listener.work()};
+    if (!run.error().empty()) return {.end = End::no_boot, .work = listener.work()};
     cause::Rerun made = std::move(listener).finish(run.report());
     made.outcome.report.events = run.events();
     return made;
@@ -74,7 +74,7 @@ std::optional<Report> try_settings(const Recording& recording,
         stopped = go_on && !go_on();
         return !stopped;
     });
-    if (stopped || !run.boot_error().empty()) return std::nullopt;
+    if (stopped || !run.error().empty()) return std::nullopt;
     return run.report();
 }
 

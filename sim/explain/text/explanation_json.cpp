@@ -43,6 +43,16 @@ Json json_of(const ChangeTrial& trial) {
     return json;
 }
 
+Json json_of(const PlainAnswer& answer) {
+    Json steps = Json::array();
+    for (const PlainAnswer::Step& step : answer.steps)
+        steps.push_back(
+            {{"time_ns", step.time.ns}, {"text", step.text}, {"event", step.event.value}});
+    return {{"headline", answer.headline}, {"cause", answer.cause},   {"steps", std::move(steps)},
+            {"impact", answer.impact},     {"advice", answer.advice}, {"result", answer.result},
+            {"caveats", answer.caveats}};
+}
+
 void add_experiments(const Explanation& explanation, Json& json) {
     json["needed_faults"] = Json::array();
     json["faults"] = Json::array();
@@ -107,7 +117,7 @@ std::string to_json(const Explanation& explanation, int indent) {
     json["variant"] = explanation.variant.empty() ? Json(nullptr) : Json(explanation.variant);
     json["check"] = explanation.check.empty() ? Json(nullptr) : Json(explanation.check);
     json["records"] = explanation.records;
-    json["headline"] = explanation.headline;
+    json["headline"] = explanation.answer.headline;
     json["summary"] = explanation.summary;
     json["story"] = json_of(explanation.story);
     json["why"] = json_of(explanation.why);
@@ -135,6 +145,7 @@ std::string to_json(const Explanation& explanation, int indent) {
                                    {"after", move.after}});
     add_experiments(explanation, json);
     add_analysis(explanation, json);
+    json["answer"] = json_of(explanation.answer);
     return json.dump(indent, ' ', false, Json::error_handler_t::replace);
 }
 

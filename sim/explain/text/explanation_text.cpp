@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "sim/explain/explanation.h"
 #include "sim/explain/text/titles.h"
+#include "sim/explain/text/words.h"
 #include "sim/explain/text/wrapped_text.h"
 #include "sim/language/speech.h"
 #include "sim/tell/report/figure_text.h"
@@ -19,7 +20,6 @@ namespace {
 namespace title = narrative::title;
 
 constexpr std::size_t page_width = 98;
-constexpr std::ptrdiff_t brief_lines_max = 20;
 
 std::string clock_text(core::Instant time) {
     const std::int64_t us = time.ns / 1'000;
@@ -57,37 +57,36 @@ std::string shortened(std::string_view text, std::size_t columns) {
     return line;
 }
 
+std::string in_bold(std::string_view text, bool color) {
+    return fmt::format("{}{}{}", color ? "\x1b[1m" : "", core::printable(text),
+                       color ? "\x1b[0m" : "");
+}
+
 struct Page {
     const Explanation& explanation;
     Speech say;
     bool color = false;
-    bool shows_account = true;
 
     std::string_view label(Translatable words) const { return words.in(say.language()); }
-    std::string strong(std::string_view text) const {
-        return fmt::format("{}{}{}", color ? "\x1b[1m" : "", core::printable(text),
-                           color ? "\x1b[0m" : "");
-    }
+    std::string strong(std::string_view text) const { return in_bold(text, color); }
     std::string section(Translatable heading, const std::string& body) const {
         return body.empty() ? "" : "\n" + strong(label(heading)) + "\n" + body;
     }
 
-    std::string opening(std::size_t lines_max) const {
+    std::string opening() const {
         constexpr std::size_t indent = 7;
-        const bool has_parts = explanation.summary.empty() || !explanation.cause.empty();
-        std::string text = first_lines(
-            wrapped(has_parts ? explanation.headline : explanation.summary, 0, 0), lines_max / 2);
-        if (shows_account && !explanation.account.empty())
-            text += first_lines(wrapped(explanation.account, 0, 2), lines_max / 5);
+        std::string text = wrapped(explanation.answer.headline, 0, 0);
+        if (!explanation.account.empty()) text += wrapped(explanation.account, 0, 2);
         for (const auto& [name, part] :
              {std::pair(title::cause, &explanation.cause), {title::fix, &explanation.fix}})
             if (!part->empty())
                 text += strong(padded(std::string(label(name)), indent)) +
-                        first_lines(wrapped(*part, indent, indent), lines_max--);
+                        wrapped(*part, indent, indent);
         return text;
     }
 
-    std::string table(const std::vector<RerunRow>& rows, std::size_t label_max) const {
+    std::string table(const std::vector<RerunRow>& rows) const {
+        constexpr std::size_t label_max = 60;
         if (rows.size() < 2) return {};
         const bool shows_delivery = std::ranges::any_of(
             rows, [](const RerunRow& row) { return row.delivered < row.total; });
@@ -111,41 +110,16 @@ struct Page {
         return text;
     }
 
-    std::string more() const {
+    std::string others() const {
         std::string text;
         for (const HarmGroup& group : explanation.groups)
             if (group.is_distinct)
-                text += say("Also:  {}\n", shortened(group.text, page_width - 9));
-        if (explanation.story.empty() && explanation.reruns.empty() && explanation.why.size() < 2)
-            return text.empty() ? text : "\n" + text;
-        const bool has_record = !explanation.check.empty() && !explanation.records.empty();
-        return "\n" + text +
-               say("More:  --full{}{}\n",
-                   has_record ? ", --record " + core::printable(explanation.records.front()) : "",
-                   text.empty() ? "" : ", --check NAME");
+                text += wrapped(say("Also (--check {}): {}", group.check, group.sentence), 0, 2);
+        if (!explanation.story.empty() || !explanation.reruns.empty() || explanation.why.size() > 1)
+            text += say("For every step and rerun, add --full.") + "\n";
+        return text.empty() ? text : "\n" + text;
     }
 };
-
-std::string brief_timeline(const std::vector<Sentence>& steps) {
-    constexpr std::size_t indent = 12, text_end = page_width - 7;
-    std::size_t end = 0;
-    for (const Sentence& step : steps)
-        end = std::max(end, std::min(indent + columns_of(step.text), text_end));
-    std::string text = steps.empty() ? "" : "\n";
-    for (const Sentence& step : steps) {
-        const std::int64_t us = step.time.value_or(core::Instant{}).ns / 1'000;
-        const std::string time = us >= 0 && us < 1'000'000
-                                     ? fmt::format("{}.{} ms", us / 1'000, us / 100 % 10)
-                                     : thousandths_text(us / 1'000) + " s";
-        const std::string lines =
-            fmt::format("{:>10}  {}", time, wrapped(step.text, indent, indent, text_end));
-        const std::size_t first = lines.find('\n');
-        text += padded(lines.substr(0, first), end) +
-                (step.events.empty() ? "" : fmt::format("  #{}", step.events.back().value)) +
-                lines.substr(first);
-    }
-    return text;
-}
 
 std::string paragraphs(const std::vector<Sentence>& sentences) {
     std::string text;
@@ -156,48 +130,30 @@ std::string paragraphs(const std::vector<Sentence>& sentences) {
 
 std::string indented(std::string_view line) { return fmt::format("  {}\n", core::printable(line)); }
 
-/// Removes one line's worth, the least telling first.
-void shorten(std::vector<Sentence>& steps, std::vector<RerunRow>& rows, Page& page) {
-    const Explanation& whole = page.explanation;
-    constexpr std::size_t steps_min = 4, rows_min = 4;
-    const auto minor = std::ranges::find(steps, false, &Sentence::on_chain);
-    if (minor != steps.end() && steps.size() > 2) {
-        steps.erase(minor);
-    } else if (page.shows_account && steps.size() <= steps_min + 1) {
-        page.shows_account = false;
-    } else if (rows.size() > rows_min || (steps.size() <= steps_min && rows.size() > 3) ||
-               steps.empty()) {
-        const bool is_the_fix = !whole.tried.empty() &&
-                                rows.back().settings == whole.tried.front().settings &&
-                                rows.size() > 2;
-        rows.erase(rows.end() - (is_the_fix ? 2 : 1));
-    } else {
-        auto step = steps.begin() + std::ssize(steps) / 2;
-        // The first and the last step, and those that the cause speaks of, stay longest.
-        for (auto one = steps.begin() + 1; one < steps.end() - 1; ++one)
-            if (one->events.empty() || std::ranges::count(whole.mechanisms, one->events.back(),
-                                                          &MechanismSeen::event) == 0)
-                step = one;
-        steps.erase(step);
-    }
-}
-
 }  // namespace
 
-std::string to_brief_text(const Explanation& explanation, std::string_view language, bool color) {
-    constexpr std::size_t cause_lines_max = 5, label_max = 54;
-    Page page{explanation, Speech(language), color};
-    const std::ptrdiff_t lines_max =
-        brief_lines_max + std::ranges::count_if(explanation.groups, &HarmGroup::is_distinct);
-    std::vector<Sentence> steps = explanation.story;
-    std::vector<RerunRow> rows;
-    std::ranges::copy_if(explanation.reruns, std::back_inserter(rows), &RerunRow::is_brief);
-    for (;; shorten(steps, rows, page)) {
-        std::string text = page.opening(cause_lines_max) + brief_timeline(steps) +
-                           page.table(rows, label_max) + page.more();
-        if (std::ranges::count(text, '\n') <= lines_max) return text;
-        ASSERT(!steps.empty() || !rows.empty(), "the opening alone is too long");
-    }
+std::string to_text(const PlainAnswer& answer, std::string_view language, bool color) {
+    constexpr std::size_t indent = 12;
+    std::string text = wrapped(answer.headline, 0, 0);
+    if (!answer.cause.empty()) text += wrapped(answer.cause, 0, 0);
+    if (!answer.steps.empty()) text += '\n';
+    for (const PlainAnswer::Step& step : answer.steps)
+        text += fmt::format("{:>10}  {}", narrative::step_time(step.time),
+                            wrapped(step.text, indent, indent));
+    if (!answer.impact.empty()) text += '\n' + wrapped(answer.impact, 0, 0);
+    if (answer.advice.empty()) return text;
+    const std::string_view label = title::fix.in(language);
+    text += "\n" + in_bold(label, color) + " " + wrapped(answer.advice, columns_of(label) + 1, 2);
+    for (const std::string* part : {&answer.result, &answer.caveats})
+        if (!part->empty()) text += "  " + wrapped(*part, 2, 2);
+    return text;
+}
+
+std::string to_brief_text(const Explanation& explanation, std::string_view language, bool color,
+                          std::string_view rerun) {
+    // A command must stay on one line.
+    return to_text(explanation.answer, language, color) + (rerun.empty() ? "" : indented(rerun)) +
+           Page{explanation, Speech(language), color}.others();
 }
 
 std::string to_text(const Explanation& explanation, std::string_view language, bool colour) {
@@ -221,9 +177,8 @@ std::string to_text(const Explanation& explanation, std::string_view language, b
                                         move.before, move.highest, move.after, move.mbean));
     const std::string variant = explanation.variant.empty() ? "" : " · " + explanation.variant;
     return page.strong(explanation.scenario) + core::printable(variant + "  " + explanation.title) +
-           "\n\n" + page.opening(SIZE_MAX) + page.section(title::story, story) +
-           page.section(title::why, paragraphs(explanation.why)) +
-           page.table(explanation.reruns, 60) +
+           "\n\n" + page.opening() + page.section(title::story, story) +
+           page.section(title::why, paragraphs(explanation.why)) + page.table(explanation.reruns) +
            page.section(title::prevention, paragraphs(explanation.prevention)) +
            page.section(title::groups, groups) +
            page.section(title::logs, logs + paragraphs(explanation.logs_note)) +

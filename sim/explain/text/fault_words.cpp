@@ -1,4 +1,4 @@
-// What a fault did, as a noun phrase.
+// What a fault did, as a noun phrase or as a clause.
 
 #include "core/base/api_key.h"
 #include "sim/explain/text/words.h"
@@ -10,48 +10,69 @@ namespace brokerscope::sim::narrative {
 
 namespace {
 
-constexpr std::pair<std::string_view, Translatable> action_words[] = {
-    {"lose", msg("the loss of {target}")},
-    {"delay", msg("a delay of {target}")},
-    {"hold", msg("a hold on {target}")},
-    {"answer", msg("the error {value} for {target}")},
-    {"cut", msg("a network cut between {first} and {second}")},
-    {"partition", msg("a network partition that separates {first} from {second}")},
-    {"one-way", msg("a one-way network cut from {first} to {second}")},
-    {"isolate", msg("the isolation of {target}")},
-    {"slow", msg("a slow network between {first} and {second}")},
-    {"crash", msg("a crash of {target}")},
-    {"crash-at", msg("a crash of {target} during a disk write")},
-    {"power-loss", msg("a power loss on {target}")},
-    {"pause", msg("a pause of {target}")},
-    {"shutdown", msg("a shutdown of {target}")},
-    {"start", msg("the start of {target}")},
-    {"elect", msg("a leader election for {target}")},
-    {"disk.flush", msg("a disk flush on {target}")},
-    {"disk.full", msg("a full disk on {target}")},
-    {"disk.slow", msg("a disk on {target} that is {value} times slower")},
-    {"disk.error", msg("a disk error on {target}")},
-    {"disk.stall", msg("a stalled disk on {target}")},
-    {"disk.lose-write", msg("a lost disk write on {target}")},
-    {"disk.misdirect", msg("a misdirected disk write on {target}")},
-    {"disk.corrupt", msg("a flipped bit on the disk of {target}")},
-    {"cpu.slow", msg("a CPU on {target} that is {value} times slower")},
-    {"clock.skew", msg("a clock error of {value} on {target}")},
-    {"clock.forward", msg("a wait of {target}")},
-    {"clock.drift", msg("clock drift on {target}")},
-    {"wipe", msg("a disk wipe on {target}")},
-    {"reassign", msg("a reassignment of {target}")},
-    {"heal", msg("the recovery from earlier faults")},
-    {"scale", msg("a change in the number of {first} instances to {second}")},
-    {"create-topic", msg("the creation of topic {target}")},
-    {"delete-topic", msg("the deletion of topic {target}")},
-    {"add-partitions", msg("the expansion of topic {first} to {second} partitions")},
-    {"delete-records", msg("the deletion of {first} below offset {second}")},
-    {"reset-offsets", msg("an offset reset for group {first} in topic {second}")},
-    {"expire", msg("an immediate timeout for {target}")},
-    {"set-quota", msg("a quota for {target}")},
-    {"set-config", msg("a configuration change of {target}")},
-    {"send", msg("extra records from {target}")},
+struct ActionWords {
+    std::string_view action;
+    Translatable noun, clause;
+};
+constexpr ActionWords action_words[] = {
+    {"lose", msg("the loss of {target}"), msg("The network drops {target}")},
+    {"delay", msg("a delay of {target}"), msg("The network delays {target}")},
+    {"hold", msg("a hold on {target}"), msg("Held back: {target}")},
+    {"answer", msg("the error {value} for {target}"), msg("{value} is returned for {target}")},
+    {"cut", msg("a network cut between {first} and {second}"),
+     msg("{first} is cut off from {second}")},
+    {"partition", msg("a network partition that separates {first} from {second}"),
+     msg("{first} is cut off from {second}")},
+    {"one-way", msg("a one-way network cut from {first} to {second}"),
+     msg("{first} can no longer reach {second}")},
+    {"isolate", msg("the isolation of {target}"), msg("{target} is cut off from the network")},
+    {"slow", msg("a slow network between {first} and {second}"),
+     msg("The network slows between {first} and {second}")},
+    {"crash", msg("a crash of {target}"), msg("{target} crashes")},
+    {"crash-at", msg("a crash of {target} during a disk write"),
+     msg("{target} will crash during a disk write")},
+    {"power-loss", msg("a power loss on {target}"), msg("{target} loses power")},
+    {"pause", msg("a pause of {target}"), msg("{target} is paused")},
+    {"shutdown", msg("a shutdown of {target}"), msg("{target} shuts down")},
+    {"start", msg("the start of {target}"), msg("{target} starts")},
+    {"elect", msg("a leader election for {target}"), msg("A leader election starts for {target}")},
+    {"disk.flush", msg("a disk flush on {target}"), msg("{target} flushes its disk")},
+    {"disk.full", msg("a full disk on {target}"), msg("The disk of {target} fills up")},
+    {"disk.slow", msg("a disk on {target} that is {value} times slower"),
+     msg("The disk of {target} gets {value} times slower")},
+    {"disk.error", msg("a disk error on {target}"), msg("The disk of {target} starts failing")},
+    {"disk.stall", msg("a stalled disk on {target}"), msg("The disk of {target} stalls")},
+    {"disk.lose-write", msg("a lost disk write on {target}"),
+     msg("The disk of {target} will lose a write")},
+    {"disk.misdirect", msg("a misdirected disk write on {target}"),
+     msg("The disk of {target} will misplace a write")},
+    {"disk.corrupt", msg("a flipped bit on the disk of {target}"),
+     msg("A bit flips on the disk of {target}")},
+    {"cpu.slow", msg("a CPU on {target} that is {value} times slower"),
+     msg("The CPU of {target} gets {value} times slower")},
+    {"clock.skew", msg("a clock error of {value} on {target}"),
+     msg("The clock of {target} is off by {value}")},
+    {"clock.forward", msg("a wait of {target}"), msg("Time jumps forward by {target}")},
+    {"clock.drift", msg("clock drift on {target}"), msg("The clock of {target} starts to drift")},
+    {"wipe", msg("a disk wipe on {target}"), msg("The disk of {target} is wiped")},
+    {"reassign", msg("a reassignment of {target}"), msg("A reassignment of {target} starts")},
+    {"heal", msg("the recovery from earlier faults"), msg("The earlier faults end")},
+    {"scale", msg("a change in the number of {first} instances to {second}"),
+     msg("{first} is scaled to {second}")},
+    {"create-topic", msg("the creation of topic {target}"), msg("Topic {target} is created")},
+    {"delete-topic", msg("the deletion of topic {target}"), msg("Topic {target} is deleted")},
+    {"add-partitions", msg("the expansion of topic {first} to {second} partitions"),
+     msg("Topic {first} grows to {second} partitions")},
+    {"delete-records", msg("the deletion of {first} below offset {second}"),
+     msg("{first} is deleted below offset {second}")},
+    {"reset-offsets", msg("an offset reset for group {first} in topic {second}"),
+     msg("The offsets of {first} in {second} are reset")},
+    {"expire", msg("an immediate timeout for {target}"),
+     msg("A timeout expires early for {target}")},
+    {"set-quota", msg("a quota for {target}"), msg("A quota is set for {target}")},
+    {"set-config", msg("a configuration change of {target}"),
+     msg("The settings of {target} change")},
+    {"send", msg("extra records from {target}"), msg("{target} sends extra records")},
 };
 
 const scenario::Action* action_called(const scenario::Action& action, std::string_view word) {
@@ -181,7 +202,8 @@ std::string Words::target(const scenario::Action* action) const {
     return sides.empty() ? say("messages") : list(sides);
 }
 
-std::string Words::action(const trace::FaultFired& fired, const RoleHolders& holders) const {
+std::string Words::action(const trace::FaultFired& fired, const RoleHolders& holders,
+                          Form form) const {
     const std::string word = name(fired.action);
     const scenario::Action* known = action_of(fired, *this);
     const std::string_view written = names.text(fired.target);
@@ -200,10 +222,18 @@ std::string Words::action(const trace::FaultFired& fired, const RoleHolders& hol
     }
     const auto* move = known != nullptr ? std::get_if<scenario::Reassign>(&known->what) : nullptr;
     if (move != nullptr && move->replicas.empty())
-        return say("the cancellation of a reassignment of {target}", {{"target", whom}});
-    const auto* row =
-        std::ranges::find(action_words, word, [](const auto& one) { return one.first; });
-    return say(row != std::end(action_words) ? row->second : msg("{action} on {target}"),
+        return say(form == Form::noun ? msg("the cancellation of a reassignment of {target}")
+                                      : msg("The reassignment of {target} is canceled"),
+                   {{"target", whom}});
+    // In a clause, the verb separates the sides.
+    if (form == Form::clause)
+        for (std::string& part : parts)
+            if (part.starts_with('[') && part.ends_with(']'))
+                part = part.substr(1, part.size() - 2);
+    const auto* row = std::ranges::find(action_words, word, &ActionWords::action);
+    return say(row == std::end(action_words) ? msg("{action} on {target}")
+               : form == Form::noun          ? row->noun
+                                             : row->clause,
                {{"action", word},
                 {"target", whom},
                 {"first", parts.front()},

@@ -1,6 +1,11 @@
 #include "sim/explain/text/harm_text.h"
+
+#include <algorithm>
+
+#include "sim/language/plural.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/tell/report/account_text.h"
+#include "sim/tell/report/check_words.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/report_text.h"
 
@@ -9,23 +14,17 @@ namespace brokerscope::sim::narrative {
 namespace {
 
 constexpr auto violation_words = std::to_array<std::pair<Check, Translatable>>({
-    {Check::lost_acked,
-     msg("{record} was acknowledged to {sender}, but cannot be read from {partition}")},
-    {Check::lost_delivery, msg("{record} was written to {partition} at offset {first}, but {who} "
-                               "skipped it without polling "
-                               "it")},
-    {Check::lost_effect,
-     msg("{record} was written to {partition} at offset {first}, but {who} went past it without "
-         "processing it")},
+    {Check::lost_acked, msg("{record} was acknowledged, and then lost")},
+    {Check::lost_delivery, msg("{who} skipped {record} without reading it")},
+    {Check::lost_effect, msg("{who} never {done} {record}")},
     {Check::lost_silent, msg("{record} was lost, and no application saw an error")},
-    {Check::lost_unheard, msg("{record} cannot be read, and {sender} never reported a failure")},
-    {Check::dup_log, msg("{record} was written more than once, at {places}")},
+    {Check::lost_unheard, msg("{sender} dropped {record} without reporting it")},
+    {Check::dup_log, msg("{record} is in the log more than once")},
     {Check::dup_delivery, msg("{record} was delivered to {who} more than once")},
-    {Check::dup_effect, msg("{record} was processed more than once by {who}")},
-    {Check::order_log, msg("{record} was sent after {other}, but is ahead of it in {partition}")},
-    {Check::order_key,
-     msg("{record} took effect before {other}, an earlier record with the same key")},
-    {Check::order_global, msg("{record} took effect before {other}, which should have come first")},
+    {Check::dup_effect, msg("{who} {done} {record} more than once")},
+    {Check::order_log, msg("{record} overtook {other} in {partition}")},
+    {Check::order_key, msg("{record} overtook {other}, which has the same key")},
+    {Check::order_global, msg("{record} took effect before the earlier {other}")},
     {Check::inconsistent_offset,
      msg("Clients saw both {record} and {other} at offset {first} of {partition}")},
     {Check::phantom, msg("{record} was polled from {partition}, although it was never sent there")},
@@ -42,21 +41,15 @@ constexpr auto violation_words = std::to_array<std::pair<Check, Translatable>>({
                            "and skipped {record}")},
     {Check::commit_regress,
      msg("The committed offset of {who} in {partition} went back from {first} to {last}")},
-    {Check::commit_ahead, msg("Offset {last} of {partition} was committed for {who} before offset "
-                              "{first} was processed")},
+    {Check::commit_ahead, msg("{who} committed offset {last} before processing offset {first}")},
     {Check::ghost_effect, msg("Of {record} and its database row, only one exists")},
-    {Check::aborted_read,
-     msg("{who} read {record} at offset {first} of {partition}, although its transaction was not "
-         "committed")},
-    {Check::dirty_read,
-     msg("{who} read {record} at offset {first} of {partition} while a transaction was still open "
-         "there")},
-    {Check::torn_txn,
-     msg("The transaction of {sender} that holds {record} did not take effect as a whole")},
+    {Check::aborted_read, msg("{who} read {record}, which was never committed")},
+    {Check::dirty_read, msg("{who} read {record} while a transaction was open")},
+    {Check::torn_txn, msg("The transaction with {record} was not atomic")},
     {Check::txn_lost, msg("{sender} was notified that its transaction with {record} was committed, "
                           "but none of it can "
                           "be read")},
-    {Check::hung_txn, msg("The transaction of {sender} that holds {record} was never finished")},
+    {Check::hung_txn, msg("The transaction with {record} never finished")},
     {Check::eos_loop,
      msg("For {record}, the results that {who} committed do not match its committed offset")},
     {Check::write_cycle,
@@ -67,24 +60,28 @@ constexpr auto violation_words = std::to_array<std::pair<Check, Translatable>>({
 });
 static_assert(violation_words.size() == check_table.size());
 
-constexpr std::pair<std::string_view, Translatable> counted_words[] = {
-    {"lost-acked", msg("{n} lost")},
-    {"lost-unheard", msg("{n} dropped without notice")},
-    {"lost-effect", msg("{n} never processed")},
-    {"dup-log", msg("{n} duplicate{s} in the log")},
-    {"dup-effect", msg("{n} duplicate side effect{s}")},
-    {"order-log", msg("{n} swapped pair{s}")},
-    {"repeated", msg("{n} processed more than once")},
-    {"withdrawn", msg("{n} processed although withdrawn")},
-    {"failed", msg("{n} failed send{s}")},
-    {"stopped", msg("{n} stopped application{s}")},
-    {"waiting", msg("{n} still waiting")},
-    {"unread", msg("{n} removed unread")},
-    {"stall", msg("a stall of {n} for {who}")},
+/// The harms that are no checks.
+constexpr std::pair<std::string_view, PluralMessage> counted_words[] = {
+    {"repeated",
+     msgs("{n} record processed more than once", "{n} records processed more than once")},
+    {"withdrawn", msgs("{n} withdrawn record processed", "{n} withdrawn records processed")},
+    {"failed", msgs("{n} failed send", "{n} failed sends")},
+    {"stopped", msgs("{n} stopped application", "{n} stopped applications")},
+    {"dropped", msgs("{n} record dropped", "{n} records dropped")},
+    {"waiting", msgs("{n} record still waiting", "{n} records still waiting")},
+    {"unread", msgs("{n} record removed unread", "{n} records removed unread")},
 };
 
+/// The side effect that a violation is about; empty if it has none, or it is not known.
+std::string_view effect_behind(const cause::Harm& harm, const CheckRow::Seen& seen,
+                               const Report& report) {
+    if (!harm.effect.empty()) return harm.effect;
+    const auto entry = std::ranges::find(report.account, seen.consumer, &AccountEntry::reader);
+    return entry == report.account.end() ? std::string_view() : entry->effect;
+}
+
 std::string violation_text(const cause::Harm& harm, const CheckRow::Seen& seen,
-                           const Words& words) {
+                           const Report& report, const Words& words) {
     const std::string record = seen.records.empty() ? words.say("A record") : seen.records.front();
     std::vector<core::Offset> offsets;
     offsets.reserve(seen.offsets.size());
@@ -97,11 +94,20 @@ std::string violation_text(const cause::Harm& harm, const CheckRow::Seen& seen,
                            })->second;
     if (harm.name == Check::dup_effect && seen.consumer.empty())
         pattern = msg("The side effect of {record} happened more than once");
+    // Several groups have this side effect, so the one that repeated it may have had it only once.
+    else if (harm.name == Check::dup_effect &&
+             std::ranges::any_of(report.effects, [&](const EffectEntry& one) {
+                 return one.sum.effect == effect_behind(harm, seen, report) &&
+                        one.readers.size() > 1;
+             }))
+        pattern = msg("{record} was {done} more than once");
+    if (harm.name == Check::lost_effect && seen.offsets.empty())
+        pattern = msg("{record} never reached {who}");
     if (harm.name == Check::dup_log && seen.records.size() > 1)
-        pattern = msg("{partition} has one result twice: {other} is a duplicate of {record}");
+        pattern = msg("{partition} has one result twice: {record} and {other}");
     const std::string sender = record.substr(0, record.rfind('/'));
     if (harm.name == Check::lost_acked && words.setting(sender, "acks", "") == "0")
-        pattern = msg("{sender} counted {record} as sent, but it is not in {partition}");
+        pattern = msg("{record} counted as sent, but was lost");
     if (harm.name == Check::lost_unheard && words.scenario.is_real(sender))
         pattern =
             msg("{record} is in no log, and a recording cannot show whether {sender} handled the "
@@ -112,7 +118,8 @@ std::string violation_text(const cause::Harm& harm, const CheckRow::Seen& seen,
          {"other", seen.records.empty() ? record : seen.records.back()},
          {"sender", sender},
          {"partition", seen.partition.empty() ? words.say("the log") : seen.partition},
-         {"who", seen.consumer.empty() ? words.say("a consumer") : words.consumer(seen.consumer)},
+         {"who", seen.consumer.empty() ? words.say("a consumer") : seen.consumer},
+         {"done", effect_verb(effect_behind(harm, seen, report), Tense::past, words.language)},
          {"first", offsets.empty() ? -1 : offsets.front().value},
          {"last", offsets.empty() ? -1 : offsets.back().value},
          {"places", words.say("{offsets} of {partition}",
@@ -130,7 +137,7 @@ std::string stall_text(const cause::Stall& stall, const Words& words) {
              {"broker", stall.former_leader}});
     constexpr Translatable patterns[] = {msg("Group {who} made no progress{where} for {length}"),
                                          msg("{who} made no progress{where} for {length}"),
-                                         msg("{who} completed no send{where} for {length}"),
+                                         msg("{who} could not send{where} for {length}"),
                                          msg("{who} committed no record for {length}")};
     return words.say(
                patterns[static_cast<std::size_t>(stall.subject)],
@@ -139,13 +146,10 @@ std::string stall_text(const cause::Stall& stall, const Words& words) {
                 {"where", stall.partition.empty()
                               ? ""
                               : words.say(" on {partition}", {{"partition", stall.partition}})}}) +
-           words.say(
-               stall.is_endless ? msg(", from {from} until the run ended") : msg(", from {from}"),
-               {{"from", duration_text(stall.from - core::Instant{})}});
+           (stall.is_endless ? words.say(", until the run ended") : "");
 }
 
 std::string account_harm_text(const cause::Harm& harm, const Report& report, const Words& words) {
-    using Of = GuaranteeRow::Cause::Kind;
     using Flaw = EffectEntry::Flaw;
     const std::vector<Flaw> flaws = flaws_of(harm, report);
     const auto flaw = std::ranges::find_if(flaws, [&](const Flaw& one) {
@@ -153,12 +157,11 @@ std::string account_harm_text(const cause::Harm& harm, const Report& report, con
                (!harm.effect.empty() || report.account[one.entry].reader == harm.who);
     });
     ASSERT(flaw != flaws.end(), "a harm from the account is in the account");
-    constexpr std::array kinds{Of::records,    Of::stale_keys, Of::stale_end,
-                               Of::split_keys, Of::late,       Of::late};
-    GuaranteeRow::Cause cause{.kind = kinds[std::to_underlying(flaw->kind)],
+    GuaranteeRow::Cause cause{.kind = kind_of(flaw->kind),
                               .entry = flaw->entry,
                               .end = harm.end,
-                              .records = flaw->records};
+                              .records = flaw->records,
+                              .effect = report.account[flaw->entry].effect};
     for (const EffectEntry& effect : report.effects)
         if (!harm.effect.empty() && effect.sum.effect == harm.effect) {
             cause.shared = effect.sum;
@@ -176,7 +179,7 @@ std::string failures_text(const cause::Harm& harm, const CheckRow::Seen& seen, c
     if (seen.records.empty()) return counted_text(harm, harm.amount, words);
     return words.say(
         harm.amount == 1 ? msg("The send of {record} failed with {error}")
-                         : msg("{count} sends failed, such as that of {record} with {error}"),
+                         : msg("{count} sends failed, such as {record} ({error})"),
         {{"record", seen.records.front()}, {"count", harm.amount}, {"error", harm.reason}});
 }
 
@@ -190,13 +193,13 @@ std::string amount_text(const cause::Harm& harm, std::int64_t value) {
 }
 
 std::string counted_text(const cause::Harm& harm, std::int64_t value, const Words& words) {
-    const auto* row =
-        std::ranges::find(counted_words, harm.name, [](const auto& one) { return one.first; });
-    return words.say(row != std::end(counted_words) ? row->second : msg("{name} {n}"),
-                     {{"n", amount_text(harm, value)},
-                      {"s", value == 1 ? "" : "s"},
-                      {"name", harm.name},
-                      {"who", harm.who}});
+    if (harm.kind != cause::Harm::Kind::not_judged && std::ranges::contains(check_names, harm.name))
+        return violations_text(harm.name, value, words.language);
+    for (const auto& [name, counted] : counted_words)
+        if (name == harm.name) return with_count(words.say, counted, value);
+    return words.say(
+        harm.kind == cause::Harm::Kind::stall ? msg("a stall of {n} for {who}") : msg("{name} {n}"),
+        {{"n", amount_text(harm, value)}, {"name", harm.name}, {"who", harm.who}});
 }
 
 std::string harm_text(const cause::Harm& harm, const cause::Outcome& outcome,
@@ -207,7 +210,7 @@ std::string harm_text(const cause::Harm& harm, const cause::Outcome& outcome,
     const Arguments arguments{
         {"who", harm.who}, {"error", harm.reason}, {"kind", harm.name}, {"count", harm.amount}};
     switch (harm.kind) {
-        case check: return violation_text(harm, seen, words);
+        case check: return violation_text(harm, seen, report, words);
         case stall: return stall_text(harm.stall, words);
         case records:
         case keys: return account_harm_text(harm, report, words);
@@ -267,7 +270,7 @@ std::string no_harm_text(const Report& report, std::string_view check, const Wor
     if (!check.empty()) return words.say("{check} found no violation", {{"check", check}});
     for (const GuaranteeRow& row : report.guarantees)
         if (row.status != Status::held)
-            return row.name + " " + guarantee_text(row, report.account, words.language);
+            return row.title() + " " + guarantee_text(row, report.account, words.language);
     if (report.verdict == RunVerdict::incomplete)
         return words.say("Nothing had gone wrong when the run was stopped early");
     if (report.verdict != RunVerdict::as_expected) return to_line(report, words.language);
@@ -279,7 +282,8 @@ std::string no_harm_text(const Report& report, std::string_view check, const Wor
 std::string life_text(Moments life, const std::string& record, const Words& words) {
     std::vector<std::string> pollers;
     for (const Moment& one : life)
-        if (one.is<trace::RecordPolled>() && !contains(pollers, words.name(one.client)))
+        if (one.is<trace::RecordPolled>() &&
+            !std::ranges::contains(pollers, words.name(one.client)))
             pollers.push_back(words.name(one.client));
     if (first<trace::RecordSent>(life) == nullptr)
         return words.say("{record} never reached a producer's buffer", {{"record", record}});

@@ -1,9 +1,13 @@
 // The timeline and the cause. See narrator.h.
 
 #include "core/config/config_table.h"
+
+#include <algorithm>
+
 #include "sim/explain/text/narrator.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/trace/event_text.h"
+#include "sim/language/plural.h"
 #include "sim/picture/scene/sentences/event_sentence.h"
 
 namespace brokerscope::sim::narrative {
@@ -31,6 +35,21 @@ std::string guarantee_sentence(const Promise& promise, const Words& words) {
                                     {{"reason", in_words(promise, words.language)}}));
 }
 
+/// Whether every needed fault was left out of a rerun, and whether the harm was gone each time.
+std::pair<bool, bool> reruns_without_each(const Analysis& found) {
+    bool is_each_rerun = true;
+    bool is_each_needed = true;
+    for (const std::int32_t fault : found.causes.faults) {
+        const auto removal =
+            std::ranges::find(found.removals, cause::Faults{fault}, &Removal::faults);
+        const cause::Outcome* without =
+            removal == found.removals.end() ? nullptr : removal->outcome;
+        is_each_rerun &= without != nullptr;
+        is_each_needed &= without != nullptr && !persists(found.harm, *without);
+    }
+    return {is_each_rerun, is_each_needed};
+}
+
 /// The sentence that names the needed faults, unless they are only restarts.
 std::string faults_sentence(const Narrator& tell, const Analysis& found,
                             std::vector<std::string>& also) {
@@ -49,9 +68,13 @@ std::string faults_sentence(const Narrator& tell, const Analysis& found,
         faults.resize(faults_max - 1);
         faults.push_back(words.say("{count} more faults", {{"count", count - std::ssize(faults)}}));
     }
-    if (found.causes.is_minimal) return words.sentence(words.list(faults));
-    return words.sentence(words.say("it occurs with {faults}, but could not be rerun without each",
-                                    {{"faults", words.list(faults)}}));
+    // The reruns in the table have their own budget, so they can settle what minimizing could not.
+    const auto [is_each_rerun, is_each_needed] = reruns_without_each(found);
+    if (found.causes.is_minimal || is_each_needed) return words.sentence(words.list(faults));
+    return words.sentence(words.say(
+        is_each_rerun ? msg("it occurs with {faults}, but may not need all of them")
+                      : msg("it occurs with {faults}, but could not be rerun without each"),
+        {{"faults", words.list(faults)}}));
 }
 
 /// The first two say where things went off course, and the last one what finished it.
@@ -82,7 +105,54 @@ std::string needs_sentence(const Narrator& tell, Translatable pattern,
     return items.empty() ? "" : words.sentence(words.say(pattern, {{"what", words.list(items)}}));
 }
 
+/// One sentence, for a history that shows no mechanism.
+std::string cause_without_mechanism(const Narrator& tell, const Analysis& found) {
+    const Words& words = tell.words;
+    const cause::Attempt* fix = best_attempt(found);
+    if (std::ranges::any_of(found.settings, is_upgrade) ||
+        (fix != nullptr && fix->changes.size() == 1 &&
+         is_upgrade(fix->changes.front().settings.front())))
+        return words.say("The cause is a known bug in Kafka.");
+    if (!found.settings.empty())
+        return needs_sentence(tell, msg("It depends on {what}"), found.settings, {});
+    const cause::Faults& faults = found.has_causes ? found.causes.faults : found.history.faults;
+    if (faults.empty() || tell.fault_text(faults.front()).empty())
+        return words.say("The cause was not found.");
+    const bool is_proven =
+        found.has_causes && (found.causes.is_minimal || reruns_without_each(found).second);
+    const Arguments fault{{"fault", tell.fault_text(faults.front())}};
+    return is_proven ? with_count(words.say,
+                                  msgs("The cause is {fault}.",
+                                       "The cause is {n} faults together, such as {fault}."),
+                                  std::ssize(faults), fault)
+                     : words.say("The cause is not certain. It may be {fault}.", fault);
+}
+
 }  // namespace
+
+void add_fields(const trace::Event& event, const trace::NameTable& names, Arguments& arguments) {
+    for (const FieldSchema& one : schema(event.payload.index()).fields)
+        if (!std::ranges::contains(arguments, one.name, &Argument::name))
+            arguments.emplace_back(one.name, field(event, one.name, names).value_or(""));
+}
+
+const Finding* decisive_finding(const Analysis& found) {
+    const cause::Attempt* fix = best_attempt(found);
+    const cause::Changes changes = fix == nullptr ? found.untested : fix->changes;
+    // The table of remedies, and so a fix, has what removes a cause before what works around it.
+    const auto rank = [&](const Finding& finding) {
+        const Mechanism& row = *finding.mechanism;
+        const auto undoes = std::ranges::find_if(changes, [&](const cause::Change& change) {
+            return change.settings.front().key == row.setting.key ||
+                   (change.remedy != nullptr && cause::is_one_of(row.id, change.remedy->clues));
+        });
+        const bool is_the_headline = row.id == found.harm.name || row.id == "emitted-again";
+        return std::tuple(is_the_headline, undoes - changes.begin(), row.setting.key.empty());
+    };
+    const std::vector<Finding>& all = found.history.findings;
+    const auto best = std::ranges::min_element(all, {}, rank);
+    return best == all.end() || std::get<0>(rank(*best)) ? nullptr : &*best;
+}
 
 std::string Narrator::fault_text(std::int32_t fault) const {
     const Moment* earliest = nullptr;
@@ -132,16 +202,17 @@ std::vector<Sentence> Narrator::reasons(const History& history) const {
         const auto [scope, key] = finding.mechanism->setting;
         const std::string value =
             key.empty() ? "" : value_at(run, settings, finding.moment, scope, key).value_or("");
-        Arguments arguments{{"node", run.text(event.node)},
-                            {"who", run.text(finding.moment.client)},
-                            {"setting", std::string(key) + (value.empty() ? "" : "=" + value)},
-                            {"count", finding.count},
-                            {"s", finding.count == 1 ? "" : "s"},
-                            {"other", finding.other},
-                            {"span", duration_text(finding.span)}};
-        for (const FieldSchema& one : schema(event.payload.index()).fields)
-            if (!contains(arguments, one.name, &Argument::name))
-                arguments.emplace_back(one.name, field(event, one.name, words.names).value_or(""));
+        Arguments arguments{
+            {"node", run.text(event.node)},
+            {"who", run.text(finding.moment.client)},
+            {"setting", std::string(key) + (value.empty() ? "" : "=" + value)},
+            {"count", finding.count},
+            {"polled", with_count(words.say, msgs("{n} record", "{n} records"), finding.count)},
+            {"backlog",
+             with_count(words.say, msgs("{n} other record", "{n} other records"), finding.count)},
+            {"other", finding.other},
+            {"span", duration_text(finding.span)}};
+        add_fields(event, words.names, arguments);
         sentences.push_back(
             {.text = words.sentence(words.say(finding.mechanism->sentence, arguments)),
              .events = {event.id}});
@@ -151,6 +222,18 @@ std::vector<Sentence> Narrator::reasons(const History& history) const {
 
 void Narrator::tell_cause(const Analysis& found, const Report& report, Explanation& made) const {
     made.why = reasons(found.history);
+    const Finding* decisive = decisive_finding(found);
+    made.answer.cause =
+        decisive == nullptr
+            ? cause_without_mechanism(*this, found)
+            : made.why[static_cast<std::size_t>(decisive - found.history.findings.data())].text;
+    if (decisive != nullptr) made.answer.mechanism = decisive->mechanism->id;
+    // The rerun has shown that each outage alone is harmless.
+    if (const cause::Attempt* fix = best_attempt(found); fix != nullptr && fix->is_clean_fix() &&
+                                                         fix->changes.size() == 1 &&
+                                                         postpones_a_shutdown(*fix))
+        made.answer.cause = words.say("{} shut down before the last broker was back in sync.",
+                                      fix->changes.front().settings.front().target);
     made.reduced = found.causes.reduced;
     for (const Finding& finding : found.history.findings)
         made.mechanisms.push_back({std::string(finding.mechanism->id), finding.moment.event.id,
@@ -170,7 +253,7 @@ void Narrator::tell_cause(const Analysis& found, const Report& report, Explanati
         made.needed_settings.push_back(
             {one.target, is_client ? "" : one.key, is_client ? "" : one.was, one.option});
         if (!told.contains(one.key))
-            (contains(found.settings, one) ? untold : others).push_back(one);
+            (std::ranges::contains(found.settings, one) ? untold : others).push_back(one);
     }
     parts.push_back(needs_sentence(*this, msg("It depends on {what}"), untold, restarts));
     std::erase(parts, "");
@@ -188,6 +271,10 @@ void Narrator::tell_cause(const Analysis& found, const Report& report, Explanati
                                     others, {})});
     if (const Promise* promise = promise_behind(found, report)) {
         made.why.push_back({.text = guarantee_sentence(*promise, words)});
+        // Without a fix, a user should at least learn why no setting helps.
+        if (found.lab && best_attempt(found) == nullptr && !promise->given &&
+            promise->because != because::no_setting)
+            made.answer.caveats = made.why.back().text;
         if (promise->given || (told.empty() && untold.empty() && made.mechanisms.size() < 2 &&
                                promise->because != because::no_setting))
             parts.push_back(made.why.back().text);

@@ -5,6 +5,7 @@
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/transactions.h"
 #include "sim/tell/report/figure_text.h"
+#include "sim/tell/report/thousandths.h"
 
 #include <algorithm>
 
@@ -14,6 +15,11 @@ std::string Words::sentence(std::string_view text) const { return std::string(te
 
 void Words::append(std::string& paragraph, Translatable pattern, const Arguments& arguments) const {
     paragraph += (paragraph.empty() ? "" : say.space()) + sentence(say(pattern, arguments));
+}
+
+std::string Words::paragraph(std::vector<std::string> sentences) const {
+    std::erase(sentences, "");
+    return join(sentences, say.space());
 }
 
 std::string Words::aside(std::string_view text) const {
@@ -114,6 +120,12 @@ std::int32_t Words::min_isr(trace::Partition partition) const {
         return effective_min_isr(scenario, *topic);
     const std::string asked = topic_setting(scenario, topic->name, "min.insync.replicas", "1");
     return static_cast<std::int32_t>(scenario::parse_integer(asked).value_or(1));
+}
+
+std::string step_time(core::Instant time) {
+    const std::int64_t us = time.ns / 1'000;
+    return us >= 0 && us < 1'000'000 ? fmt::format("{}.{} ms", us / 1'000, us / 100 % 10)
+                                     : thousandths_text(us / 1'000) + " s";
 }
 
 std::string duration_text(core::Duration duration) {

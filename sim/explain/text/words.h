@@ -24,6 +24,8 @@ struct Words {
     /// Appends a sentence to a paragraph.
     void append(std::string& paragraph, Translatable pattern,
                 const Arguments& arguments = {}) const;
+    /// The sentences that are not empty.
+    std::string paragraph(std::vector<std::string> sentences) const;
     /// `text` in parentheses, to follow a word; empty if `text` is.
     std::string aside(std::string_view text) const;
     /// `a`, `a and b`, `a, b and c`.
@@ -46,8 +48,11 @@ struct Words {
     std::string target(const scenario::Action* action) const;
     /// The nodes that have a role, such as `leader(orders/0)`.
     using RoleHolders = std::function<std::vector<std::string>(const scenario::NodeRef&)>;
-    /// What a fault did when it fired: `a crash of broker-1`. Without `holders`, it names roles.
-    std::string action(const trace::FaultFired& fired, const RoleHolders& holders = {}) const;
+    enum class Form : std::uint8_t { noun, clause };
+    /// What a fault did when it fired: `a crash of broker-1`, or `broker-1 crashes`. Without
+    /// `holders`, it names roles.
+    std::string action(const trace::FaultFired& fired, const RoleHolders& holders = {},
+                       Form form = Form::noun) const;
 
     bool is_real(trace::Name node) const { return scenario.is_real(names.text(node)); }
     /// The client's group.id; empty without one.
@@ -63,5 +68,7 @@ struct Words {
 const scenario::Action* action_of(const trace::FaultFired& fired, const Words& words);
 
 std::string duration_text(core::Duration duration);
+/// `20.5 ms`, or `4.150 s`.
+std::string step_time(core::Instant time);
 
 }  // namespace brokerscope::sim::narrative

@@ -10,9 +10,13 @@ RecordClass class_of(RecordEnd end) {
         case RecordEnd::done_but_aborted:
         case RecordEnd::done_but_rolled_back: return RecordClass::withdrawn;
         case RecordEnd::repeated: return RecordClass::repeated;
-        case RecordEnd::failed: return RecordClass::failed;
+        case RecordEnd::failed:
+        case RecordEnd::output_failed: return RecordClass::failed;
+        case RecordEnd::abort_forced:
         case RecordEnd::aborted: return RecordClass::aborted;
         case RecordEnd::ignored:
+        case RecordEnd::unpublished:
+        case RecordEnd::output_dropped:
         case RecordEnd::forgotten: return RecordClass::dropped;
         case RecordEnd::lost: return RecordClass::lost;
         case RecordEnd::bypassed:
@@ -21,10 +25,12 @@ RecordClass class_of(RecordEnd end) {
         case RecordEnd::archived:
         case RecordEnd::dead_lettered: return RecordClass::skipped;
         case RecordEnd::compacted:
+        case RecordEnd::tombstone_missed:
         case RecordEnd::expired:
         case RecordEnd::topic_deleted: return RecordClass::removed;
         case RecordEnd::unsent:
         case RecordEnd::uncommitted:
+        case RecordEnd::unassigned:
         case RecordEnd::unprocessed: return RecordClass::waiting;
         case RecordEnd::fetched:
         case RecordEnd::unobserved: return RecordClass::unknown;

@@ -8,6 +8,8 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,9 +41,13 @@ enum class RecordEnd : std::uint8_t {
     done_but_rolled_back,  ///< the same for the database transaction of its row
     repeated,
     failed,
+    output_failed,  ///< a result or a dead letter whose consumer knows, and still has its input
+    abort_forced,   ///< its application meant to commit it
     aborted,
-    ignored,    ///< its send failed, and the application did not look
-    forgotten,  ///< its application crashed before the send had a result
+    ignored,         ///< its send failed, and the application did not look
+    forgotten,       ///< its application crashed before the send had a result
+    unpublished,     ///< its row is committed in its application's database
+    output_dropped,  ///< a result or a dead letter whose consumer has moved past its input
     lost,
     bypassed,  ///< its reader chose to start after it
     skipped,
@@ -49,12 +55,14 @@ enum class RecordEnd : std::uint8_t {
     rejected,  ///< by a share consumer
     archived,  ///< at the delivery limit of a share group
     compacted,
-    expired,  ///< by retention or DeleteRecords
+    tombstone_missed,  ///< compacted too, but the reader has an earlier value of its key
+    expired,           ///< by retention or DeleteRecords
     topic_deleted,
     unsent,
     uncommitted,  ///< sent, but not readable yet
     unprocessed,
-    fetched,  ///< by a real client, whose processing cannot be observed
+    unassigned,  ///< in a partition that none of its topic's consumers reads
+    fetched,     ///< by a real client, whose processing cannot be observed
     unobserved,
 };
 inline constexpr std::size_t record_end_count = static_cast<std::size_t>(RecordEnd::unobserved) + 1;
@@ -81,10 +89,10 @@ struct AccountEntry {
 
     // These are examined only if records were repeated, or if the scenario expects an order.
     CountedRecords stale_keys = {};  ///< their last effect came after that of a newer record
-    CountedRecords stale_end = {};   ///< 1 if that is true of the very last effect
     CountedRecords split_keys = {};  ///< without a reader: they are in several partitions
 
     CountedRecords redelivered = {};  ///< by a share group, whatever their end
+    std::int64_t lost_later = 0;      ///< processed, and then lost from the log
 
     bool is_restless = false;          ///< the reader was still busy when the time ran out
     bool has_never_committed = false;  ///< examined only for such a reader
@@ -109,17 +117,22 @@ struct EffectEntry {
     /// Records with one kind of defect, and the entry of the account in which that was decided.
     struct Flaw {
         enum class Kind : std::uint8_t {
-            records,  ///< that ended as `end`
-            stale_keys,
-            stale_end,
+            records,     ///< that ended as `end`
+            lost_later,  ///< from the log, after they were processed
+            stale_keys,  ///< one record for each key that ends with an outdated value
             split_keys,
-            late_for_key,  ///< among the effects of several readers, which no check compares
-            late,          ///< likewise, for a total order
+            late_for_key,  ///< they took effect after a newer record with their key
+            late,          ///< likewise, after any newer record
         };
         Kind kind = Kind::records;
         std::size_t entry = 0;
         RecordEnd end = RecordEnd::once;
         CountedRecords records = {};
+        std::string source = {};  ///< the topic that they were sent to; empty: direct calls
+        std::string writer = {};  ///< of `output_dropped`: the client that had them
+        /// Each has a newer record with its key. Examined only for `latest-value`.
+        bool is_superseded = false;
+        bool is_real = false;  ///< a real client decided their end
     };
 
     /// Only counts. Its topic is the one that the records were sent to, or empty for several.
@@ -128,10 +141,18 @@ struct EffectEntry {
     std::vector<std::string> readers = {};  ///< the groups, consumers or services that do the work
     std::vector<std::size_t> entries = {};  ///< of the account: theirs, and those upstream
     std::vector<Flaw> flaws = {};
-    bool has_several_paths = false;  ///< records get there through several groups or topics
+    /// By the topic that they were sent to: how many records got here.
+    std::map<std::string, std::int64_t> delivered = {};
+    std::set<std::string> via = {};  ///< the other topics on their way
     bool repeats_a_key = false;      ///< examined only if the scenario expects an order by key
 
     bool is_shared() const { return readers.size() > 1; }
+    /// The topics through which records get here from `source`.
+    std::set<std::string> path_from(const std::string& source) const {
+        std::set<std::string> topics = via;
+        topics.insert(source);
+        return topics;
+    }
 };
 
 using Effects = std::vector<EffectEntry>;

@@ -3,7 +3,8 @@
 #include "sim/judge/account/effects.h"
 #include "sim/judge/account/last_effects.h"
 #include "sim/judge/account/listing.h"
-#include "sim/scenario/guarantee_checks.h"
+#include "sim/judge/account/lost_effects.h"
+#include "sim/scenario/guarantees.h"
 
 #include <algorithm>
 #include <ranges>
@@ -42,6 +43,7 @@ AccountEntry entry_of(const Sections& sections, const Section& section, bool jud
             ++counted.count;
         else
             count_record(counted, evidence, record);
+        if (worker != nullptr && is_delivered(end) && evidence.is_lost(record)) ++entry.lost_later;
         if (worker != nullptr && worker->was_redelivered(record))
             count_record(entry.redelivered, evidence, record);
     });
@@ -58,8 +60,7 @@ AccountEntry entry_of(const Sections& sections, const Section& section, bool jud
         counted.records.close();
     }
     ASSERT(classified == entry.total, "every record must be in exactly one class");
-    for (CountedRecords* counted :
-         {&entry.stale_keys, &entry.stale_end, &entry.split_keys, &entry.redelivered})
+    for (CountedRecords* counted : {&entry.stale_keys, &entry.split_keys, &entry.redelivered})
         counted->records.close();
     return entry;
 }
@@ -72,6 +73,7 @@ ChecksAndAccount check_and_account(const Judgement& judgement, const RunRecord& 
     std::vector<Scope> scopes = scopes_with_parts(judgement);
     const bool asks_total_order = scenario::asks_for_total_order(run.scenario);
     CheckResults checks;
+    for (const Check check : loss_findings) checks[check_name(check)].keeps_cases = true;
     if (list != nullptr)
         for (const CheckInfo& info : check_table)
             checks[info.name].keeps_cases = info.check != Check::order_global || asks_total_order;
@@ -81,22 +83,18 @@ ChecksAndAccount check_and_account(const Judgement& judgement, const RunRecord& 
 
     const Sections sections(run.scenario, evidence, scopes, checks, run.incidents, faults);
     std::vector<EffectDetails> details;
-    const EffectOptions options{
-        .expects_key_order = judgement.expected.contains(check_name(Check::order_key)),
-        .expects_total_order = judgement.expected.contains(check_name(Check::order_global)),
-        .details = list != nullptr ? &details : nullptr};
     // A key that is out of order can end with an outdated value, whatever the scenario expects.
-    const bool judges_order = options.expects_key_order || options.expects_total_order ||
-                              checks.at(check_name(Check::order_key)).found > 0;
+    const bool judges_order = scenario::asks_for(run.scenario.expect, Check::order_key) ||
+                              scenario::asks_for(run.scenario.expect, Check::order_global) ||
+                              !checks.at(check_name(Check::order_key)).kinds.empty();
     Account account;
     for (const Section& section : sections.all())
         if (section.entry != SIZE_MAX) account.push_back(entry_of(sections, section, judges_order));
-    Effects effects = effects_of(sections, account, options);
-    if (list != nullptr) {
-        list_records({sections, run, checks, effects, details}, *list);
-        for (CheckResult& result : checks | std::views::values)
-            for (CheckResult::Tally& tally : result.kinds | std::views::values) tally.cases = {};
-    }
+    Effects effects = effects_of(sections, account, checks, details);
+    if (list != nullptr) list_records({sections, run, checks, effects, details}, *list);
+    count_lost_effects(sections, account, effects, details, checks);
+    for (CheckResult& result : checks | std::views::values)
+        for (CheckResult::Tally& tally : result.kinds | std::views::values) tally.cases = {};
     return {std::move(checks), std::move(account), std::move(effects)};
 }
 

@@ -46,6 +46,10 @@ private:
     }
 
     void add_log(const Section& section) {
+        // What matters of a call is its side effect, which can happen although the call timed out.
+        if (section.topic.empty() &&
+            std::ranges::count(sections_.scenario.services, "", &scenario::Service::effect) == 0)
+            return;
         plans_.push_back({.work = section.topic.empty() ? Work::called : Work::written,
                           .direct = {{&section, nullptr}}});
     }

@@ -2,6 +2,8 @@
 
 #include "sim/judge/account/effect_plans.h"
 #include "sim/judge/account/last_effects.h"
+#include "sim/judge/check/effect_sources.h"
+#include "sim/scenario/guarantees.h"
 
 #include <ranges>
 
@@ -32,13 +34,13 @@ struct Ending {
 class EffectCounter {
 public:
     EffectCounter(const Sections& sections, const Account& account, const EffectPlan& plan,
-                  const EffectOptions& options)
+                  const CheckResults& checks)
         : sections_(sections),
           evidence_(sections.evidence),
           history_(evidence_.history),
           account_(account),
           plan_(plan),
-          options_(options),
+          checks_(checks),
           sources_(plan.direct),
           entry_{.sum = {.work = plan.work, .effect = plan.effect}, .role = plan.role} {
         sources_.insert(sources_.end(), plan.upstream.begin(), plan.upstream.end());
@@ -52,7 +54,13 @@ public:
             count_merged();
         else if (!sources_.empty())
             count_directly();
+        count_unassigned();
+        count_flawed();
         count_order();
+        for (const RowSource& source : sources_)
+            if (!source.section->topic.empty() && !entry_.delivered.contains(source.section->topic))
+                entry_.via.insert(source.section->topic);
+        if (entry_.delivered.size() == 1) entry_.sum.topic = entry_.delivered.begin()->first;
         for (auto& [key, flaw] : flaws_) {
             flaw.records.records.close();
             entry_.flaws.push_back(std::move(flaw));
@@ -76,7 +84,7 @@ private:
         for (const scenario::Service& service : sections_.scenario.services)
             if (plan_.calls != nullptr && service.effect == plan_.effect)
                 entry_.readers.push_back(service.id);
-        entry_.has_several_paths = plan_.direct.size() > 1;
+        details_->has_upstream = !plan_.upstream.empty();
         for (const RowSource& source : sources_)
             if (source.section->entry != SIZE_MAX) entry_.entries.push_back(source.section->entry);
     }
@@ -114,10 +122,11 @@ private:
                 continue;
             for (const UnbatchedRecords& some : source.section->unbatched) {
                 if (some.client_index) continue;
-                note_topic(source);
+                entry_.delivered[source.section->topic];
                 entry_.sum.total += some.count;
                 entry_.sum.ends[std::to_underlying(some.end)].count += some.count;
-                count_records(flaw_for(Kind::records, source, some.end).records, some);
+                const FlawedRecord row{source, {}, some.end, source.section->topic};
+                count_records(flaw_for(Kind::records, row).records, some);
             }
         }
     }
@@ -125,8 +134,8 @@ private:
     void count_directly() {
         count_unsent();
         const RowSource source = sources_.front();
-        note_topic(source);
         for_each_row(0, [&](RecordSlot record, RecordEnd end) {
+            note_if_lost_later(source, record, end);
             count_one(history_.origin(record), {source, record, end});
         });
     }
@@ -171,6 +180,7 @@ private:
         for_each_row(index, [&](RecordSlot record, RecordEnd end) {
             const RecordSlot origin = history_.origin(record);
             Ending& ending = ending_of(origin);
+            note_if_lost_later(sources_[index], record, end);
             if (is_direct && worker == nullptr)
                 add_times(ending,
                           end == RecordEnd::repeated ? 2
@@ -185,7 +195,7 @@ private:
             ending.rank = rank;
             ending.end = end;
             ending.source = index;
-            if (options_.details != nullptr && rank > Rank::passed_on) copies_[origin] = record;
+            if (rank > Rank::passed_on) copies_[origin] = record;
         });
     }
 
@@ -224,51 +234,136 @@ private:
                 if (ending.times == 0 && ending.rank <= Rank::passed_on) continue;
                 const auto copy = copies_.find(origin);
                 const bool is_copy = copy != copies_.end() && ending.times == 0;
-                count_one(origin, {sources_[ending.source], is_copy ? copy->second : origin,
-                                   end_of(origin, ending)});
-                note_topic(origin, sources_[ending.source]);
+                const RecordSlot record = is_copy ? copy->second : origin;
+                count_one(origin, {sources_[ending.source], record, end_of(record, ending)});
             }
     }
 
-    RecordEnd end_of(RecordSlot origin, const Ending& ending) const {
+    RecordEnd end_of(RecordSlot record, const Ending& ending) const {
+        // No processor is going to write this result again, or its input would say so.
+        if (ending.times == 0 && ending.rank == Rank::not_sent && !plan_.upstream.empty() &&
+            history_.origin(record) != record)
+            return RecordEnd::output_dropped;
         if (ending.times == 0) return ending.end;
         if (ending.times > 1) return RecordEnd::repeated;
-        const RecordEnd own = sections_.sends().if_processed(origin);
+        const RecordEnd own = sections_.sends().if_processed(record);
         return own != RecordEnd::once ? own : ending.if_once;
     }
 
-    void note_topic(std::string_view topic) {
-        if (!std::exchange(has_topic_, true))
-            entry_.sum.topic = topic;
-        else if (entry_.sum.topic != topic)
-            entry_.sum.topic.clear();
+    /// With manual assignment, a topic can have partitions that are meant for nobody's work.
+    void count_unassigned() {
+        for (const CheckResult::Gap& gap : checks_.at(check_name(Check::lost_effect)).gaps) {
+            const auto is_about = [&](const RowSource& source) {
+                return source.worker != nullptr && source.worker->scope().name == gap.consumer &&
+                       source.worker->scope().effect_name() == gap.scope;
+            };
+            const auto reader = std::ranges::find_if(sources_, is_about);
+            if (gap.why != CheckResult::Gap::Why::unassigned || reader == sources_.end()) continue;
+            const auto section = std::ranges::find_if(sections_.all(), [&](const Section& one) {
+                return std::ranges::count(one.partitions, gap.partition) > 0;
+            });
+            ASSERT(section != sections_.all().end(), "every partition is in a section");
+            RecordMarks counted(history_);
+            evidence_.for_each_written(gap.partition, [&](const LogEntry& entry) {
+                const RecordSlot origin = history_.origin(entry.record);
+                if (origin && counted.mark(origin) &&
+                    (endings_.empty() || ending_of(origin).rank <= Rank::passed_on) &&
+                    (endings_.empty() || ending_of(origin).times == 0))
+                    count_one(origin,
+                              {{&*section, reader->worker}, entry.record, RecordEnd::unassigned});
+            });
+        }
     }
 
-    void note_topic(RowSource source) { note_topic(source.section->topic); }
-
-    void note_topic(RecordSlot origin, RowSource source) {
+    std::string_view source_of(RecordSlot origin, RowSource source) const {
         const RecordState& state = history_.state(origin);
-        if (!state.batched) return note_topic(source);
-        note_topic(evidence_.names.text(history_.partitions()[state.partition].topic));
+        if (!state.batched) return source.section->topic;
+        return evidence_.names.text(history_.partitions()[state.partition].topic);
     }
 
-    EffectEntry::Flaw& flaw_for(Kind kind, RowSource source, RecordEnd end = RecordEnd::once) {
-        const std::size_t entry = source.section->entry;
+    /// Only the requests of a real client are known, not what its application meant or did.
+    bool is_decided_by_real_client(const FlawedRecord& row) const {
+        const RecordClass of = class_of(row.end);
+        if (of == RecordClass::lost || !row.record) return false;
+        const bool has_left_producer = of == RecordClass::skipped || of == RecordClass::removed ||
+                                       row.end == RecordEnd::unprocessed ||
+                                       row.end == RecordEnd::unassigned ||
+                                       row.end == RecordEnd::fetched;
+        if (has_left_producer && row.source.worker != nullptr) return row.source.worker->is_real();
+        const scenario::Client* sender =
+            sections_.scenario.client(client_of(evidence_, row.record));
+        return sender == nullptr || sender->is_real();
+    }
+
+    EffectEntry::Flaw& flaw_for(Kind kind, const FlawedRecord& row) {
+        const std::size_t entry = row.source.section->entry;
         ASSERT(entry < account_.size(), "a section with a row has an entry");
-        return flaws_.try_emplace({kind, entry, end}, EffectEntry::Flaw{kind, entry, end})
-            .first->second;
+        const bool is_real = kind == Kind::records && is_decided_by_real_client(row);
+        const auto [known, is_new] =
+            flaws_.try_emplace({kind, entry, row.end, row.topic, row.is_superseded, is_real});
+        EffectEntry::Flaw& flaw = known->second;
+        if (!is_new) return flaw;
+        flaw.kind = kind;
+        flaw.entry = entry;
+        flaw.end = row.end;
+        flaw.source = row.topic;
+        if (row.end == RecordEnd::output_dropped) flaw.writer = client_of(evidence_, row.record);
+        flaw.is_superseded = row.is_superseded;
+        flaw.is_real = is_real;
+        return flaw;
     }
 
-    void count_one(RecordSlot origin, const FlawedRecord& row) {
+    void add_flaw(Kind kind, RowSource source, RecordSlot origin) {
+        const FlawedRecord row{source, origin, RecordEnd::once, source_of(origin, source)};
+        count_record(flaw_for(kind, row).records, evidence_, origin);
+    }
+
+    void note_if_lost_later(RowSource source, RecordSlot record, RecordEnd end) {
+        if (source.worker != nullptr && (is_delivered(end) || end == RecordEnd::fetched) &&
+            evidence_.is_lost(record))
+            lost_later_.try_emplace(history_.origin(record), source);
+    }
+
+    void count_one(RecordSlot origin, FlawedRecord row) {
+        row.topic = source_of(origin, row.source);
+        // Nearly every record has the topic of the one before it.
+        if (delivered_ == nullptr || delivered_->first != row.topic)
+            delivered_ = &*entry_.delivered.try_emplace(std::string(row.topic)).first;
         ++entry_.sum.total;
         ++entry_.sum.ends[std::to_underlying(row.end)].count;
-        if (is_delivered(row.end) && options_.expects_key_order) note_key(origin);
+        if (is_delivered(row.end)) {
+            ++delivered_->second;
+            if (asks_key_order_) note_key(origin);
+        }
+        if (asks_latest_value_) note_newest(origin, row.end);
         if (row.end == RecordEnd::once) return;
-        count_record(flaw_for(Kind::records, row.source, row.end).records, evidence_, origin);
         const RecordClass of = class_of(row.end);
-        if (options_.details != nullptr && of != RecordClass::repeated &&
-            of != RecordClass::waiting)
+        if (of == RecordClass::repeated || of == RecordClass::waiting)
+            count_record(flaw_for(Kind::records, row).records, evidence_, origin);
+        else
             details_->flawed.push_back(row);
+    }
+
+    /// A record that never got into a log replaces nothing.
+    void note_newest(RecordSlot origin, RecordEnd end) {
+        const std::uint64_t key = history_.made_as(origin).key;
+        if (key == 0 || (!is_delivered(end) && history_.state(origin).acked == trace::no_event))
+            return;
+        RecordSlot& newest = newest_.try_emplace(key, origin).first->second;
+        if (evidence_.is_older(newest, origin)) newest = origin;
+    }
+
+    /// Only now is it known which records are the newest of their keys.
+    void count_flawed() {
+        for (FlawedRecord& row : details_->flawed) {
+            const RecordSlot origin = history_.origin(row.record);
+            const auto newest = newest_.find(history_.made_as(origin).key);
+            row.is_superseded =
+                newest != newest_.end() && evidence_.is_older(origin, newest->second);
+            count_record(flaw_for(Kind::records, row).records, evidence_, origin);
+        }
+        for (const auto& [origin, source] : lost_later_) add_flaw(Kind::lost_later, source, origin);
+        entry_.sum.lost_later = std::ssize(lost_later_);
     }
 
     void note_key(RecordSlot origin) {
@@ -279,44 +374,60 @@ private:
     }
 
     void add_keys(Kind kind, RowSource source, const CountedRecords& keys) {
-        if (keys.count > 0) flaw_for(kind, source).records = keys;
+        keys.records.for_each([&](std::string_view client, std::int64_t number) {
+            add_flaw(kind, source, history_.record_of(*evidence_.names.find(client), number));
+        });
     }
 
     void count_order() {
-        if (details_->workers.size() > 1) return count_shared_order();
-        for (const RowSource& source : plan_.direct) {
-            if (source.section->entry == SIZE_MAX) continue;
-            const AccountEntry& own = account_[source.section->entry];
-            add_keys(Kind::stale_keys, source, own.stale_keys);
-            add_keys(Kind::stale_end, source, own.stale_end);
-            add_keys(Kind::split_keys, source, own.split_keys);
-            entry_.sum.stale_keys.count += own.stale_keys.count;
+        const auto first = std::ranges::find_if(
+            sources_, [](const RowSource& one) { return one.section->entry != SIZE_MAX; });
+        if (first == sources_.end()) return;
+        if (details_->workers.size() > 1) {
+            judge_last_effects(evidence_, effects_in_order(evidence_, details_->workers),
+                               entry_.sum);
+            entry_.sum.stale_keys.records.close();
+            add_keys(Kind::stale_keys, *first, entry_.sum.stale_keys);
+        } else {
+            for (const RowSource& source : plan_.direct) {
+                if (source.section->entry == SIZE_MAX) continue;
+                const AccountEntry& own = account_[source.section->entry];
+                add_keys(Kind::stale_keys, source, own.stale_keys);
+                add_keys(Kind::split_keys, source, own.split_keys);
+                entry_.sum.stale_keys.count += own.stale_keys.count;
+            }
         }
+        if (asks_key_order_ || scenario::asks_for(expect_, Check::order_global)) count_late(*first);
     }
 
-    /// The order checks look at one group, and so do the entries. So nothing tells beforehand
-    /// whether a key is outdated, and this compares the effects whatever the scenario expects.
-    void count_shared_order() {
-        const auto source = std::ranges::find_if(
-            plan_.direct, [](const RowSource& one) { return one.section->entry != SIZE_MAX; });
-        if (source == plan_.direct.end()) return;
-        const std::vector<RecordEffect> effects = effects_in_order(evidence_, details_->workers);
-        judge_last_effects(evidence_, effects, entry_.sum);
-        add_keys(Kind::stale_keys, *source, entry_.sum.stale_keys);
-        add_keys(Kind::stale_end, *source, entry_.sum.stale_end);
-        CheckResults& order = details_->order;
-        order[check_name(Check::order_key)].keeps_cases = options_.details != nullptr;
-        order[check_name(Check::order_global)].keeps_cases =
-            options_.details != nullptr && options_.expects_total_order;
-        judge_shared_order(evidence_, effects, entry_.readers.front(), order);
-        for (const auto& [check, kind] :
-             {std::pair(Check::order_key, Kind::late_for_key), {Check::order_global, Kind::late}}) {
-            if (kind == Kind::late && !options_.expects_total_order) continue;
-            for_each_violation(
-                history_, order.at(check_name(check)), [](const auto&) { return true; },
-                [&, late = kind](const CheckResult::Tally&, RecordSlot record) {
-                    count_record(flaw_for(late, *source).records, evidence_, record);
-                });
+    /// The checks compare side effects. Polls and writes are compared only here, by the same rule.
+    void count_late(RowSource source) {
+        const auto add = [&](const CheckResults& order, auto&& is_ours) {
+            for (const auto& [check, kind] : {std::pair(Check::order_key, Kind::late_for_key),
+                                              {Check::order_global, Kind::late}})
+                if (order.contains(check_name(check)) && scenario::asks_for(expect_, check))
+                    for_each_violation(history_, order.at(check_name(check)), is_ours,
+                                       [&, late = kind](const auto&, RecordSlot record) {
+                                           add_flaw(late, source, record);
+                                       });
+        };
+        const auto all = [](const CheckResult::Kind&) { return true; };
+        if (plan_.work == AccountEntry::Work::polled)
+            return add(order_among(evidence_, effects_in_order(evidence_, details_->workers)), all);
+        if (plan_.work != AccountEntry::Work::written)
+            return add(checks_, [&](const CheckResult::Kind& kind) {
+                return kind.consumer.empty()
+                           ? kind.scope == plan_.effect
+                           : std::ranges::count(entry_.readers, kind.consumer) > 0;
+            });
+        for (const PartitionIndex partition : plan_.direct.front().section->partitions) {
+            std::vector<RecordEffect> writes;
+            evidence_.for_each_written(partition, [&](const LogEntry& one) {
+                if (one.record)
+                    writes.push_back(
+                        {history_.origin(one.record), {one.offset, partition, {}, one.event}});
+            });
+            add(order_among(evidence_, writes), all);
         }
     }
 
@@ -325,27 +436,37 @@ private:
     const ClientHistory& history_;
     const Account& account_;
     const EffectPlan& plan_;
-    const EffectOptions& options_;
+    const CheckResults& checks_;
+    const scenario::Expect& expect_ = sections_.scenario.expect;
+    const bool asks_key_order_ = scenario::asks_for(expect_, Check::order_key);
+    const bool asks_latest_value_ =
+        std::ranges::count(expect_.guarantees, scenario::Guarantee::latest_value,
+                           &scenario::ExpectedGuarantee::name) > 0;
     std::vector<RowSource> sources_;  ///< the direct ones first
     EffectEntry entry_;
     EffectDetails* details_ = nullptr;
     std::vector<std::vector<Ending>> endings_;  ///< by client and number
     std::map<RecordSlot, RecordSlot> copies_;   ///< by origin: the record of its deciding row
-    std::map<std::tuple<Kind, std::size_t, RecordEnd>, EffectEntry::Flaw> flaws_;
+    std::map<std::tuple<Kind, std::size_t, RecordEnd, std::string_view, bool, bool>,
+             EffectEntry::Flaw>
+        flaws_;
+    std::map<RecordSlot, RowSource> lost_later_;  ///< by origin
+    std::map<std::uint64_t, RecordSlot> newest_;  ///< by key
     core::FlatMap keys_;
-    bool has_topic_ = false;
+    std::pair<const std::string, std::int64_t>* delivered_ = nullptr;  ///< the latest one used
 };
 
 }  // namespace
 
-Effects effects_of(const Sections& sections, const Account& account, const EffectOptions& options) {
+Effects effects_of(const Sections& sections, const Account& account, const CheckResults& checks,
+                   std::vector<EffectDetails>& details) {
     Effects effects;
     for (const EffectPlan& plan : plan_effects(sections)) {
-        EffectDetails details;
-        EffectEntry entry = EffectCounter(sections, account, plan, options).count(details);
+        EffectDetails own;
+        EffectEntry entry = EffectCounter(sections, account, plan, checks).count(own);
         if (entry.sum.total == 0) continue;
         effects.push_back(std::move(entry));
-        if (options.details != nullptr) options.details->push_back(std::move(details));
+        details.push_back(std::move(own));
     }
     return effects;
 }

@@ -17,23 +17,19 @@ struct FlawedRecord {
     RowSource source;
     RecordSlot record;  ///< of that row, so it can be a result or a dead letter
     RecordEnd end = RecordEnd::once;
+    std::string_view topic = {};  ///< that it was sent to
+    bool is_superseded = false;   ///< as in its flaw
 };
 
-/// How an `EffectEntry` came about, for the list of records.
+/// How an `EffectEntry` came about.
 struct EffectDetails {
     std::vector<const Scope*> workers = {};
     std::vector<FlawedRecord> flawed = {};  ///< without those that are repeated or waiting
-    CheckResults order = {};                ///< among the effects of several readers
+    bool has_upstream = false;              ///< records get there through a processor
 };
 
-struct EffectOptions {
-    bool expects_key_order = false;
-    bool expects_total_order = false;
-    /// If not null, it gets one element for each entry.
-    std::vector<EffectDetails>* details = nullptr;
-};
-
-/// `account` has the entries of `sections`.
-Effects effects_of(const Sections& sections, const Account& account, const EffectOptions& options);
+/// `account` has the entries of `sections`. `details` gets one element for each effect.
+Effects effects_of(const Sections& sections, const Account& account, const CheckResults& checks,
+                   std::vector<EffectDetails>& details);
 
 }  // namespace brokerscope::sim

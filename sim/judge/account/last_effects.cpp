@@ -9,38 +9,23 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// By the order that `order-key` uses.
-bool is_older(const Evidence& evidence, RecordSlot record, RecordSlot than) {
-    const auto number = evidence.number_of(record);
-    if (const auto other = evidence.number_of(than); number && other) return *number < *other;
-    const RecordState& state = evidence.history.state(record);
-    const trace::EventId sent = evidence.history.state(than).sent;
-    if (record.client != than.client) return state.acked < sent;
-    return std::pair(state.sent, record) < std::pair(sent, than);
-}
-
 /// `for_each` calls its argument with the key, the record and whether `entry` is about it, in the
 /// order in which they take effect.
 void find_stale(const Evidence& evidence, const auto& for_each, AccountEntry& entry) {
     core::FlatMap index_of;
     std::vector<RecordSlot> lasts;  // an empty one needs no further look
-    RecordSlot very_last;
     for_each([&](std::uint64_t key, RecordSlot record, bool is_ours) {
-        very_last = is_ours ? record : RecordSlot{};
         if (key == 0) return;
         if (index_of.find(key) == core::FlatMap::none) {
             index_of.set(key, static_cast<std::uint32_t>(lasts.size()));
             lasts.emplace_back();
         }
-        lasts[index_of.find(key)] = very_last;
+        lasts[index_of.find(key)] = is_ours ? record : RecordSlot{};
     });
     for_each([&](std::uint64_t key, RecordSlot record, bool) {
-        const auto compare = [&](RecordSlot& last, CountedRecords& stale) {
-            if (last && is_older(evidence, last, record))
-                count_record(stale, evidence, std::exchange(last, {}));
-        };
-        compare(very_last, entry.stale_end);
-        if (key != 0) compare(lasts[index_of.find(key)], entry.stale_keys);
+        if (key == 0) return;
+        if (RecordSlot& last = lasts[index_of.find(key)]; last && evidence.is_older(last, record))
+            count_record(entry.stale_keys, evidence, std::exchange(last, {}));
     });
 }
 
@@ -71,7 +56,7 @@ std::vector<RecordEffect> effects_in_order(const Evidence& evidence,
     std::vector<RecordEffect> effects;
     for (const Scope* scope : scopes)
         for_each_work(evidence, *scope, [&](RecordSlot record, const Effect& effect) {
-            effects.push_back({record, effect});
+            effects.push_back({record, effect, scope});
         });
     std::ranges::stable_sort(effects, {}, [](const RecordEffect& one) { return one.effect.event; });
     return effects;

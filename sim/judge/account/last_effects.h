@@ -1,6 +1,5 @@
 #pragma once
-// The order checks compare each record's first effect. The last one decides a key's final value, so
-// a late duplicate can undo newer updates although every check passes.
+// A key's last side effect decides its final value.
 
 #include "sim/judge/account/account.h"
 #include "sim/judge/check/evidence.h"
@@ -13,7 +12,7 @@ namespace brokerscope::sim {
 std::vector<RecordEffect> effects_in_order(const Evidence& evidence,
                                            std::span<const Scope* const> scopes);
 
-/// Adds to `stale_keys` and `stale_end`, for the last effects that are in `partitions`.
+/// Adds to `stale_keys`, for the last effects that are in `partitions`.
 void judge_last_effects(const Evidence& evidence, const Scope& scope,
                         std::span<const PartitionIndex> partitions, AccountEntry& entry);
 /// The same for the effects of several readers.

@@ -1,6 +1,7 @@
 #include "sim/judge/account/listed_harms.h"
 
 #include "sim/judge/account/last_effects.h"
+#include "sim/scenario/guarantees.h"
 
 #include <ranges>
 
@@ -68,17 +69,14 @@ private:
         for (const FlawedRecord& row : details.flawed) add_flawed(row, details);
         for (const EffectEntry::Flaw& flaw : effect.flaws) {
             if (flaw.kind == EffectEntry::Flaw::Kind::stale_keys) add_stale_keys(flaw, details);
-            if (flaw.kind == EffectEntry::Flaw::Kind::records && flaw.end == RecordEnd::forgotten)
+            if (flaw.kind == EffectEntry::Flaw::Kind::records && flaw.end == RecordEnd::unpublished)
                 add_unsent(flaw);
         }
-        for (const CheckResult& result : details.order | std::views::values)
-            for (const auto& [kind, tally] : result.kinds)
-                for (const CheckResult::Case& one : tally.cases) add_late_effect(kind, one);
     }
 
     void add_repeats(std::span<const Scope* const> workers) {
         RecordMarks done(history_);
-        for (const auto& [record, effect] : effects_in_order(evidence_, workers))
+        for (const auto& [record, effect, by] : effects_in_order(evidence_, workers))
             if (!done.mark(record))
                 add(harm_at(record, Kind::processed_twice, effect.event,
                             {effect.partition, effect.offset}));
@@ -105,7 +103,7 @@ private:
     const std::map<RecordSlot, trace::EventId>& effects_of(const EffectDetails& details) {
         if (std::exchange(indexed_, &details) != &details) {
             last_effects_.clear();
-            for (const auto& [record, effect] : effects_in_order(evidence_, details.workers))
+            for (const auto& [record, effect, by] : effects_in_order(evidence_, details.workers))
                 last_effects_[record] = effect.event;
         }
         return last_effects_;
@@ -185,7 +183,11 @@ private:
                 return add(harm);
             }
             case Check::order_key:
-            case Check::order_global: return add_late_effect(kind, one);
+            case Check::order_global:
+                // A repeat has its own mark, unless the scenario is about order.
+                if (!kind.follows || scenario::asks_for(listing_.run.scenario.expect, check))
+                    add_late_effect(kind, one);
+                return;
             case Check::dup_effect:
                 // Those of consumers come with their effects.
                 if (kind.consumer.empty())

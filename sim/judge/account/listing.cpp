@@ -35,17 +35,28 @@ private:
     /// Each record's effects, in the order of the records and then of the events.
     using Work = std::vector<std::pair<RecordSlot, trace::EventId>>;
 
+    /// All who do the same work, including `worker` itself.
+    std::vector<const Scope*> colleagues_of(const ReaderEnds* worker) const {
+        if (worker == nullptr) return {};
+        for (const EffectDetails& details : listing_.details)
+            if (details.workers.size() > 1 &&
+                std::ranges::count(details.workers, &worker->scope()) > 0)
+                return details.workers;
+        return {&worker->scope()};
+    }
+
     const Work& work_of(const ReaderEnds* worker) {
         for (const auto& [known, work] : work_)
             if (known == worker) return work;
         Work& work = work_.emplace_back(worker, Work{}).second;
-        if (worker != nullptr)
-            for_each_work(listing_.sections.evidence, worker->scope(),
-                          [&](RecordSlot record, const Effect& effect) {
-                              work.emplace_back(record, effect.event);
-                          });
-        else
-            for (const CalledEffect& call : history_.called_effects())
+        const Evidence& evidence = listing_.sections.evidence;
+        const std::string effect = worker != nullptr ? worker->scope().rule.effect : "";
+        for (const Scope* scope : colleagues_of(worker))
+            for_each_work(evidence, *scope, [&](RecordSlot record, const Effect& done) {
+                work.emplace_back(record, done.event);
+            });
+        for (const CalledEffect& call : history_.called_effects())
+            if (worker == nullptr || evidence.names.text(call.effect) == effect)
                 work.emplace_back(call.record, call.event);
         std::ranges::sort(work);
         return work;

@@ -6,7 +6,7 @@
 namespace brokerscope::sim {
 
 ReaderEnds::ReaderEnds(const Evidence& evidence, const Scope& scope, const SendEnds& sends,
-                       const CheckResults& checks, bool is_real)
+                       const CheckResults& checks, bool is_real, std::span<const Scope> all)
     : evidence_(evidence),
       scope_(scope),
       sends_(sends),
@@ -16,8 +16,14 @@ ReaderEnds::ReaderEnds(const Evidence& evidence, const Scope& scope, const SendE
       repeated_(evidence.history),
       skipped_(evidence.history),
       expired_(evidence.history),
-      dead_lettered_(evidence.history) {
-    if (!scope.rule.processes) note_polls();
+      dead_lettered_(evidence.history),
+      missed_tombstones_(evidence.history) {
+    if (!scope.rule.processes) {
+        note_polls();
+        for (const Scope& other : all)
+            if (other.rule.processes && (!other.rule.emits || !other.rule.effect.empty()))
+                observed_.insert(other.partitions.begin(), other.partitions.end());
+    }
     note_violations(checks);
     for (const PartitionIndex partition : scope.partitions)
         evidence.for_each_let_go(partition, [&](const LogEntry& entry) {
@@ -46,13 +52,19 @@ void ReaderEnds::note_violations(const CheckResults& checks) {
     const auto is_ours = [&](const CheckResult::Kind& kind) {
         return kind.consumer == scope_.name && kind.scope == name;
     };
-    for_each_violation(history, checks.at(check_name(Check::dup_effect)), is_ours,
+    // A named side effect is repeated whichever group does it again.
+    const auto is_our_work = [&](const CheckResult::Kind& kind) {
+        return processes && !scope_.rule.effect.empty() ? kind.scope == name : is_ours(kind);
+    };
+    for_each_violation(history, checks.at(check_name(Check::dup_effect)), is_our_work,
                        [&](const auto&, RecordSlot record) { repeated_.mark(record); });
     for_each_violation(history,
                        checks.at(check_name(processes ? Check::lost_effect : Check::lost_delivery)),
                        is_ours, [&](const CheckResult::Tally& tally, RecordSlot record) {
                            if (tally.first.removed == Witness::Removed::no)
                                skipped_.mark(history.origin(record));
+                           if (tally.first.removed == Witness::Removed::by_compaction)
+                               missed_tombstones_.mark(history.origin(record));
                        });
 }
 
@@ -95,7 +107,7 @@ int ReaderEnds::times(RecordSlot origin) const {
 }
 
 /// Did the application choose to start after the record? A group expects to resume where it was, so
-/// for it auto.offset.reset=latest is no such choice.
+/// for it auto.offset.reset=latest is no such choice, unless it only observes.
 bool ReaderEnds::is_bypassed(RecordSlot record) const {
     const Copies& copies = evidence_.occurrences(record);
     if (scope_.state == nullptr || scope_.rule.is_share || is_real_) return false;
@@ -107,7 +119,8 @@ bool ReaderEnds::is_bypassed(RecordSlot record) const {
     if (start == progress->second.resets.end() || copies.first >= start->to) return false;
     const std::string_view policy = evidence_.names.text(start->policy);
     if (policy == "latest" || policy == "end")
-        return !scope_.rule.is_group && scope_.rule.effect.empty();
+        return observed_.contains(copies.first_partition) ||
+               (!scope_.rule.is_group && scope_.rule.effect.empty());
     return policy == "seek" || policy == "time";
 }
 
@@ -117,6 +130,7 @@ RecordEnd ReaderEnds::unread(RecordSlot record) const {
     const Copies& copies = evidence_.copies(record);
     if (copies.count > 1) return RecordEnd::unprocessed;
     if (expired_.has(history.origin(record))) return RecordEnd::expired;
+    if (missed_tombstones_.has(history.origin(record))) return RecordEnd::tombstone_missed;
     if (copies.count == 0)
         return history.is_deleted(evidence_.occurrences(record).first_partition)
                    ? RecordEnd::topic_deleted

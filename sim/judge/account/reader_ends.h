@@ -10,7 +10,7 @@ class ReaderEnds {
 public:
     /// `scope` does one kind of work. All arguments must outlive it.
     ReaderEnds(const Evidence& evidence, const Scope& scope, const SendEnds& sends,
-               const CheckResults& checks, bool is_real);
+               const CheckResults& checks, bool is_real, std::span<const Scope> all);
 
     /// Pre: the record got into a batch.
     RecordEnd of(RecordSlot record) const;
@@ -32,8 +32,9 @@ private:
     const Scope& scope_;
     const SendEnds& sends_;
     bool is_real_;
+    std::set<PartitionIndex> observed_;  // it only polls them, and another consumer processes them
     // All by origin, since a result or a dead letter stands for its input.
-    RecordMarks done_, repeated_, skipped_, expired_, dead_lettered_;
+    RecordMarks done_, repeated_, skipped_, expired_, dead_lettered_, missed_tombstones_;
     /// Only for a processor with a side effect, which can happen although its result is missing.
     std::optional<RecordMarks> effected_;
 };

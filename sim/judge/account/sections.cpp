@@ -36,7 +36,8 @@ void Sections::add_reader(const Scope& group, std::span<const Scope> scopes,
     std::map<std::string_view, std::vector<const ReaderEnds*>> by_topic;
     for (const Scope& scope : group.rule.parts.empty() ? std::span(&group, 1) : scopes) {
         if (&scope == &group ? !group.rule.parts.empty() : scope.whole != &group.rule) continue;
-        const ReaderEnds* worker = &workers_.emplace_back(evidence, scope, sends_, checks, is_real);
+        const ReaderEnds* worker =
+            &workers_.emplace_back(evidence, scope, sends_, checks, is_real, scopes);
         for (const trace::Partition partition : scope.rule.assigned) {
             std::vector<const ReaderEnds*>& workers =
                 by_topic[evidence.names.text(partition.topic)];

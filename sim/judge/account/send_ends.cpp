@@ -106,15 +106,29 @@ RecordEnd SendEnds::of(RecordSlot record) const {
     }
     if (evidence_.is_in_deleted_log(record)) return RecordEnd::topic_deleted;
     const bool is_acked = state.acked != trace::no_event;
-    if (state.withdrawn && !is_acked && state.sends == 1) return RecordEnd::aborted;
+    if (state.withdrawn && !is_acked && state.sends == 1)
+        return has_row(record) ? RecordEnd::unpublished : RecordEnd::aborted;
     if (state.batched && evidence_.may_be_hidden(record)) return RecordEnd::unobserved;
     if (is_acked) return state.called ? RecordEnd::once : RecordEnd::lost;
     const scenario::Client* client = clients_[record.client];
     if (client == nullptr || client->is_real())
         return aborted_.has(record) ? RecordEnd::aborted : RecordEnd::unobserved;
-    if (client->producer && history_.origin(record) == record)
-        return undelivered(record, *client->producer);
-    return undelivered_output(record);
+    if (!client->producer || history_.origin(record) != record) return undelivered_output(record);
+    // Whatever the application was told, its database says that the record exists.
+    const RecordEnd end = undelivered(record, *client->producer);
+    return class_of(end) != RecordClass::waiting && has_row(record) ? RecordEnd::unpublished : end;
+}
+
+bool SendEnds::has_row(RecordSlot record) const {
+    const scenario::Client* client = clients_[record.client];
+    if (client == nullptr || !client->producer) return false;
+    return std::ranges::any_of(client->producer->database, [&](const auto& table) {
+        const trace::Name* name = evidence_.names.find(table.topic);
+        if (name == nullptr) return false;
+        const auto row =
+            history_.own_rows().find({history_.clients()[record.client].name, *name, record.n});
+        return row != history_.own_rows().end() && row->second.written != trace::no_event;
+    });
 }
 
 bool SendEnds::is_in_outbox(RecordSlot record, const scenario::ProducerSpec& producer) const {
@@ -133,7 +147,9 @@ RecordEnd SendEnds::undelivered(RecordSlot record, const scenario::ProducerSpec&
     const ClientState& client = history_.clients()[record.client];
     const bool is_aborted = state.withdrawn || aborted_.has(record) ||
                             (state.failed && producer.config.contains("transactional.id"));
-    const RecordEnd handled = is_aborted ? RecordEnd::aborted : RecordEnd::failed;
+    const RecordEnd handled = state.withdrawn ? RecordEnd::aborted
+                              : is_aborted    ? RecordEnd::abort_forced
+                                              : RecordEnd::failed;
     if (state.alarmed || state.withdrawn) return handled;
     if (state.sent == trace::no_event) return RecordEnd::unsent;
     if (is_in_outbox(record, producer)) return RecordEnd::uncommitted;
@@ -146,7 +162,10 @@ RecordEnd SendEnds::undelivered(RecordSlot record, const scenario::ProducerSpec&
     const bool will_resend = history_.is_running(client.name)
                                  ? producer.on_failure == scenario::OnFailure::resend && !crashed
                                  : producer.on_restart != scenario::OnRestart::next;
-    if (in_flight_.has(record) || (state.calls_open > 0 && !crashed) || will_resend)
+    // The coordinator can abort a transaction that its producer still believes to be open.
+    if (in_flight_.has(record) && behind_abort_.has(record) && state.sends == 1 && !will_resend)
+        return RecordEnd::abort_forced;
+    if (in_flight_.has(record) || (state.calls_open > 0 && end == nullptr) || will_resend)
         return RecordEnd::uncommitted;
     return has_failed && !crashed ? RecordEnd::ignored : RecordEnd::forgotten;
 }
@@ -159,7 +178,7 @@ RecordEnd SendEnds::undelivered_output(RecordSlot record) const {
     const std::string group = client.consumer ? client.consumer->group() : "";
     const auto passed = passed_.find(group.empty() ? client.id : group);
     const bool is_given_up = passed != passed_.end() && passed->second.has(history_.origin(record));
-    return is_given_up ? RecordEnd::forgotten : RecordEnd::failed;
+    return is_given_up ? RecordEnd::output_dropped : RecordEnd::output_failed;
 }
 
 RecordEnd SendEnds::of_row(const scenario::Client& client, const OwnRowId& id,
@@ -174,7 +193,7 @@ RecordEnd SendEnds::of_row(const scenario::Client& client, const OwnRowId& id,
     // After a clean shutdown too, the next process knows nothing of it.
     const ProcessEnd* end = end_after(id.client, row.written);
     const bool is_forgotten = end != nullptr && (end->crashed || !history_.stopped_by(id.client));
-    return !is_kept && is_forgotten ? RecordEnd::forgotten : RecordEnd::unsent;
+    return !is_kept && is_forgotten ? RecordEnd::unpublished : RecordEnd::unsent;
 }
 
 }  // namespace brokerscope::sim

@@ -33,6 +33,7 @@ public:
 private:
     RecordEnd undelivered(RecordSlot record, const scenario::ProducerSpec& producer) const;
     RecordEnd undelivered_output(RecordSlot record) const;
+    bool has_row(RecordSlot record) const;  ///< committed, in its application's database
     bool is_in_outbox(RecordSlot record, const scenario::ProducerSpec& producer) const;
     RecordEnd withdrawal_of(RecordSlot record) const;
     bool is_aborted(RecordSlot record) const;

@@ -76,11 +76,12 @@ void CheckResult::add(const std::string& scope, Witness witness, std::int64_t co
 
 void CheckResult::add(const std::string& scope, Witness witness, std::int64_t count,
                       Allowance allowance) {
-    found += count;
+    if (!witness.is_upstream) found += count;
     if (!scope.empty()) by_scope[scope] += count;
     witness.scope = scope;
-    Tally& tally = kinds[{scope, witness.consumer, witness.partition, witness.topic,
-                          witness.producer, std::move(allowance), witness.others}];
+    Tally& tally =
+        kinds[{scope, witness.consumer, witness.partition, witness.topic, witness.producer,
+               std::move(allowance), witness.others, witness.follows, witness.is_upstream}];
     if (tally.count == 0) tally.first = witness;
     tally.count += count;
     if (!witness.records.empty()) {
@@ -235,6 +236,11 @@ bool Evidence::may_be_hidden(RecordSlot record) const {
 
 void Evidence::add(CheckResults& results, Check check, const std::string& scope, Witness witness,
                    std::int64_t count) const {
+    Allowance allowance = decide(check, scope, witness);
+    results[check_name(check)].add(scope, std::move(witness), count, std::move(allowance));
+}
+
+Allowance Evidence::decide(Check check, const std::string& scope, Witness& witness) const {
     if (witness.partition != core::FlatMap::none)
         witness.topic = history.partitions()[witness.partition].topic;
     if (const RecordSlot record = witness.records.empty() ? RecordSlot{} : witness.records.back()) {
@@ -246,8 +252,16 @@ void Evidence::add(CheckResults& results, Check check, const std::string& scope,
     add_others(history, check, witness);
     if (!completions_) completions_.emplace(*this);
     witness.completed = completions_->of(check, witness);
-    Allowance allowance = allow_ ? allow_(check, scope, witness) : Allowance{};
-    results[check_name(check)].add(scope, std::move(witness), count, std::move(allowance));
+    return allow_ ? allow_(check, scope, witness) : Allowance{};
+}
+
+bool Evidence::is_older(RecordSlot record, RecordSlot than) const {
+    const auto number = number_of(record);
+    if (const auto other = number_of(than); number && other) return *number < *other;
+    const RecordState& state = history.state(record);
+    const trace::EventId sent = history.state(than).sent;
+    if (record.client != than.client) return state.acked < sent;
+    return std::pair(state.sent, record) < std::pair(sent, than);
 }
 
 void Evidence::add_gap(CheckResults& results, std::initializer_list<Check> checks,

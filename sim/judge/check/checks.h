@@ -51,6 +51,13 @@ struct Witness {
     trace::EventId completed = trace::no_event;
     /// The other topics and clients that it involves, in order.
     std::vector<trace::Name> others = {};
+    bool is_across = false;  ///< the earlier of two side effects was that of another reader
+    /// It only follows from what another check counts, such as a side effect that is missing
+    /// because the log lost its record.
+    bool follows = false;
+    /// It is about a processor whose results are processed further. Only what arrives there counts,
+    /// unless an expectation names the processor.
+    bool is_upstream = false;
 };
 
 struct CheckResult {
@@ -65,6 +72,7 @@ struct CheckResult {
         trace::Name producer;
         Allowance allowance;
         std::vector<trace::Name> others = {};
+        bool follows = false, is_upstream = false;
         friend auto operator<=>(const Kind&, const Kind&) = default;
     };
     /// One violation, without what its kind says.
@@ -101,7 +109,8 @@ struct CheckResult {
     };
 
     std::int64_t found = 0;
-    /// Where the check is counted per consumer, effect or partition; the sum is `found`.
+    /// Where the check is counted per consumer, effect or partition. Unlike `found`, it includes
+    /// upstream processors.
     std::map<std::string, std::int64_t> by_scope;
     std::vector<Witness> witnesses;  ///< the first few
     std::map<Kind, Tally> kinds;     ///< all violations
@@ -133,6 +142,7 @@ struct ScopeRule {
     /// the checks of side effects.
     std::vector<ScopeRule> parts = {};
     bool is_share = false;
+    bool passes_on = false;  ///< it has no side effect, and another consumer processes its results
 };
 
 /// A stretch of offsets at which two replicas differ below both high watermarks, at the end.
@@ -183,7 +193,7 @@ struct Judgement {
     std::optional<std::vector<Unread>> stored;
     /// Decides each violation, given its check and scope. If empty, none is allowed.
     std::function<Allowance(Check, const std::string&, const Witness&)> allow;
-    std::set<std::string, std::less<>> expected = {};  ///< the checks that the scenario names
+    std::set<std::string, std::less<>> expected = {};  ///< the checks that the scenario lists
     std::set<trace::Name> numbering = {};  ///< clients that give every record a number, even 0
     /// Groups of which no member ever started. Only the account has them.
     std::vector<ScopeRule> absent = {};

@@ -217,6 +217,7 @@ struct AuditedPartition {
 struct Counts {
     std::int64_t sent = 0, acked = 0, failed = 0, unknown = 0, polled = 0, processed = 0;
     std::int64_t alarms = 0, retries = 0, elections = 0, rebalances = 0;
+    std::int64_t dead_letters = 0, waiting = 0;  ///< from the account, so only in a report
 };
 
 class ClientHistory {

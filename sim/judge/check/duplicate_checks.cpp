@@ -1,7 +1,7 @@
 // Duplicates: dup-log, dup-delivery, dup-effect.
 
 #include "sim/judge/check/effect_sources.h"
-#include "sim/judge/check/evidence.h"
+#include "sim/judge/check/shared_work.h"
 
 #include <set>
 #include <tuple>
@@ -103,52 +103,22 @@ void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& res
     }
 }
 
-/// A record whose effect happened again in the same scope.
-void judge_effects(const Evidence& evidence, const Scope& scope, CheckResults& results) {
-    const auto for_each = [&](auto&& visit) {
-        if (scope.rule.emits && scope.rule.effect.empty())
-            for_each_output(evidence, scope, visit);
-        else
-            scope.for_each_effect(visit);
-    };
-    RecordMarks done(evidence.history);
-    std::map<RecordSlot, std::pair<Effect, Effect>> seen;  // the first and the latest effect
-    for_each([&](RecordSlot record, const Effect&) {
-        if (!done.mark(record)) seen.try_emplace(record);
+/// Records whose side effect happened again, whoever did it. A record counts once: with its first
+/// repeat that nothing allows, or else with its first.
+void judge_effects(const Evidence& evidence, const SharedWork& work, CheckResults& results) {
+    std::vector<std::pair<Witness, Allowance>> found;
+    std::map<RecordSlot, std::size_t> counted;
+    work.for_each_repeat([&](const RecordEffect& again, Witness witness) {
+        Allowance allowance = evidence.decide(Check::dup_effect, work.name, witness);
+        const auto [known, is_new] = counted.try_emplace(again.record, found.size());
+        if (is_new)
+            found.emplace_back(std::move(witness), std::move(allowance));
+        else if (!allowance && found[known->second].second)
+            found[known->second] = {std::move(witness), Allowance{}};
     });
-    if (seen.empty()) return;
-    for_each([&](RecordSlot record, const Effect& effect) {
-        const auto at = seen.find(record);
-        if (at == seen.end()) return;
-        auto& [first, latest] = at->second;
-        const Effect previous = std::exchange(latest, effect);
-        if (first.event == trace::no_event) {
-            first = effect;
-            return;
-        }
-        // An effect that repeats the previous one's offset is a redelivery, wherever the first was.
-        const bool is_redelivery =
-            previous.partition == effect.partition && previous.offset == effect.offset;
-        const Effect& earlier = is_redelivery ? previous : first;
-        evidence.add(results, Check::dup_effect, scope.effect_name(),
-                     {.records = {record},
-                      .partition = effect.partition,
-                      .offsets = {earlier.offset, effect.offset},
-                      .event = effect.event,
-                      .consumer = scope.name,
-                      .earlier_partition = earlier.partition,
-                      .earlier_event = previous.event});
-    });
-}
-
-/// What a service did again for a record that it had been called with before.
-void judge_calls(const Evidence& evidence, CheckResults& results) {
-    std::set<std::pair<trace::Name, RecordSlot>> done;
-    for (const CalledEffect& effect : evidence.history.called_effects()) {
-        if (done.emplace(effect.effect, effect.record).second) continue;
-        evidence.add(results, Check::dup_effect, std::string(evidence.names.text(effect.effect)),
-                     {.records = {effect.record}, .offsets = {}, .event = effect.event});
-    }
+    for (auto& [witness, allowance] : found)
+        results[check_name(Check::dup_effect)].add(work.name, std::move(witness), 1,
+                                                   std::move(allowance));
 }
 
 }  // namespace
@@ -157,9 +127,9 @@ void judge_duplicates(const Evidence& evidence, const std::vector<Scope>& scopes
                       CheckResults& results) {
     judge_copies(evidence, results);
     judge_emitted(evidence, results);
-    judge_calls(evidence, results);
+    for (const SharedWork& work : shared_work(evidence, scopes))
+        judge_effects(evidence, work, results);
     for (const Scope& scope : scopes) {
-        judge_effects(evidence, scope, results);
         if (scope.whole != nullptr) continue;
         judge_polls(evidence, scope, results);
         judge_dead_letters(evidence, scope, results);

@@ -78,13 +78,15 @@ public:
                                     });
         }
     }
-    /// The same for what logs had to keep no longer.
+    /// The same for what retention or DeleteRecords removed. A record that compaction had taken
+    /// before keeps that reason, whatever removes its segment later.
     void for_each_let_go(PartitionIndex partition, auto&& visit) const {
         for (const Reading& reading : let_go_[partition])
-            history.for_each_record(partition, reading,
-                                    [&](core::Offset offset, RecordSlot record) {
-                                        visit(LogEntry{offset, record, reading.event});
-                                    });
+            history.for_each_record(
+                partition, reading, [&](core::Offset offset, RecordSlot record) {
+                    if (history.compacted_at(partition, offset) >= reading.event)
+                        visit(LogEntry{offset, record, reading.event});
+                });
     }
     /// Everything that the partition's log has kept as committed, in order: what can still be read,
     /// and what retention, compaction or the deletion of its topic has removed since.
@@ -125,6 +127,13 @@ public:
     }
     /// A leader that has not heard of its topic's deletion still writes and acknowledges records.
     bool is_in_deleted_log(RecordSlot record) const { return in_deleted_logs_.contains(record); }
+    /// Acknowledged, and in no log.
+    bool is_lost(RecordSlot record) const {
+        if (is_kept(record)) return false;
+        const RecordState& state = history.state(record);
+        return state.acked != trace::no_event && !state.called && !is_in_deleted_log(record) &&
+               !may_be_hidden(record);
+    }
     const Copies& copies(RecordSlot record) const {
         return copies_[record.client][static_cast<std::size_t>(record.n - 1)];
     }
@@ -139,6 +148,8 @@ public:
             number != 0 || numbering_.contains(history.clients()[record.client].name);
         return has_one ? std::optional(number) : std::nullopt;
     }
+    /// Should `record` take effect before `than`? Records of two clients may have no order.
+    bool is_older(RecordSlot record, RecordSlot than) const;
     /// Could this partition still hold records, although the audit could not read it?
     bool may_hide_records(PartitionIndex partition) const;
     /// Could this record still be in a partition that the audit could not read?
@@ -147,6 +158,8 @@ public:
     /// Counts a violation, with the decision whether it is allowed.
     void add(CheckResults& results, Check check, const std::string& scope, Witness witness,
              std::int64_t count = 1) const;
+    /// Completes the witness, and returns that decision.
+    Allowance decide(Check check, const std::string& scope, Witness& witness) const;
     /// Notes that `checks` could not examine an unreadable partition.
     void add_gap(CheckResults& results, std::initializer_list<Check> checks,
                  const std::string& scope, PartitionIndex partition,
@@ -287,6 +300,7 @@ void judge(const Judgement& judgement, const Evidence& evidence, const std::vect
 struct RecordEffect {
     RecordSlot record;
     Effect effect;
+    const Scope* by = nullptr;  ///< null: a service, or a log
 };
 
 // The groups of checks, each in its own file.
@@ -295,9 +309,8 @@ void judge_duplicates(const Evidence&, const std::vector<Scope>&, CheckResults&)
 void judge_order(const Evidence&, const std::vector<Scope>&, CheckResults&);
 /// For a consumer without `process`: leaves open the checks of side effects that its polls violate.
 void judge_polled_order(const Evidence&, const Scope&, Check, CheckResults&);
-/// `order-key` and `order-global` among the effects of several groups, of which `reader` is one.
-void judge_shared_order(const Evidence&, std::span<const RecordEffect>, const std::string& reader,
-                        CheckResults&);
+/// `order-key` and `order-global` among polls or writes, for a guarantee about them.
+CheckResults order_among(const Evidence&, std::span<const RecordEffect>);
 void judge_polled_duplicates(const Evidence&, const Scope&, CheckResults&);
 void judge_rows(const Evidence&, const std::vector<TableRule>&, CheckResults&);
 void judge_transactions(const Evidence&, const std::vector<Scope>&, CheckResults&);

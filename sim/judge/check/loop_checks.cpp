@@ -31,10 +31,9 @@ private:
 /// A record that the group never polled counts under lost-delivery.
 void subtract_input(const Evidence& evidence, const Scope& scope, PartitionIndex partition,
                     const ScopeState::PartitionProgress& progress, Balance& balance) {
-    core::Offset retained_from{0};
-    evidence.for_each_let_go(partition, [&](const LogEntry& entry) {
-        retained_from = std::max(retained_from, entry.offset + 1);
-    });
+    std::set<core::Offset> expired;
+    evidence.for_each_let_go(partition,
+                             [&](const LogEntry& entry) { expired.insert(entry.offset); });
     evidence.for_each_written(partition, [&](const LogEntry& entry) {
         if (!entry.record || entry.offset >= progress.reader.committed ||
             scope.polled.times(partition, entry.offset) == 0)
@@ -42,7 +41,7 @@ void subtract_input(const Evidence& evidence, const Scope& scope, PartitionIndex
         // Compaction can remove a record between an aborted attempt and the next one.
         const bool is_compacted =
             evidence.is_superseded(partition, entry.offset) ||
-            (evidence.copies(entry.record).count == 0 && entry.offset >= retained_from &&
+            (evidence.copies(entry.record).count == 0 && !expired.contains(entry.offset) &&
              !evidence.history.is_deleted(partition));
         std::int32_t& outputs = balance[evidence.history.origin(entry.record)];
         if (outputs > 0 || !is_compacted ||

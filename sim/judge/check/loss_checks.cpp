@@ -395,6 +395,7 @@ void note_unassigned(const Evidence& evidence, const std::vector<Scope>& scopes,
 
 void judge_silent(const Evidence& evidence, const std::vector<Scope>& scopes, const Lost& lost,
                   CheckResults& results) {
+    RecordMarks counted(evidence.history);  // a record and its results are one loss
     for (const RecordSlot record : lost) {
         const RecordState& state = evidence.history.state(record);
         if (state.alarmed || state.failed || state.unknown) continue;
@@ -402,6 +403,7 @@ void judge_silent(const Evidence& evidence, const std::vector<Scope>& scopes, co
             return progress_of(scope, state.partition) != nullptr && scope.state->met_damage;
         };
         if (!evidence.is_kept(record) && std::ranges::any_of(scopes, has_stumbled)) continue;
+        if (!counted.mark(evidence.history.origin(record))) continue;
         evidence.add(results, Check::lost_silent, "",
                      {.records = {record}, .partition = state.partition, .event = state.sent});
     }

@@ -5,6 +5,7 @@
 
 #include "sim/judge/check/effect_sources.h"
 #include "sim/judge/check/inversions.h"
+#include "sim/judge/check/shared_work.h"
 
 #include <algorithm>
 #include <bit>
@@ -21,7 +22,12 @@ struct Standing {
     PartitionIndex partition = 0;
     core::Offset offset;
     trace::EventId event = trace::no_event;
+    const Scope* by = nullptr;  ///< null: a service, or a log
 };
+
+Standing standing_of(const RecordEffect& one) {
+    return {one.record, 0, one.effect.partition, one.effect.offset, one.effect.event, one.by};
+}
 
 /// Records that come one after the other: in which of the intended orders do they?
 class Sequence {
@@ -73,13 +79,13 @@ bool rank_by_sending(const Evidence& evidence, std::vector<Standing>& places) {
     return true;
 }
 
-/// Where pairs that are out of order are counted.
+/// Where records that are out of order are counted.
 struct PairCounter {
     const Evidence& evidence;
     CheckResults& results;
     Check check;
-    std::string scope;
-    std::string consumer;
+    std::string scope;                            ///< unless a consumer has the late record
+    mutable std::set<RecordSlot> late_ones = {};  ///< those that were counted
 
     /// The audit reads whole batches, so it also finds some records below the log start offset.
     bool is_removed(const Standing& place) const {
@@ -88,21 +94,39 @@ struct PairCounter {
                 place.offset < evidence.history.audit()[place.partition].log_start);
     }
 
-    /// `count` pairs end at `late`; the one with `early` stands for them all.
-    void add(const Standing& early, const Standing& late, std::int64_t count) const {
-        evidence.add(
-            results, check, scope,
-            {.records = {early.record, late.record},
-             .partition = late.partition,
-             .offsets = late.partition == core::FlatMap::none
-                            ? std::vector<core::Offset>{}
-                            : std::vector{early.offset, late.offset},
-             .event = late.event,
-             .consumer = consumer,
-             .earlier_partition = early.partition,
-             .earlier_event = early.event,
-             .removed = is_removed(late) ? Witness::Removed::by_retention : Witness::Removed::no},
-            count);
+    Witness witness_of(const Standing& early, const Standing& late) const {
+        const bool is_call = late.partition == core::FlatMap::none;
+        return {.records = {early.record, late.record},
+                .partition = late.partition,
+                .offsets =
+                    is_call ? std::vector<core::Offset>{} : std::vector{early.offset, late.offset},
+                .event = late.event,
+                .consumer = late.by != nullptr ? late.by->name : "",
+                .earlier_partition = early.partition,
+                .earlier_event = early.event,
+                .removed = is_removed(late) ? Witness::Removed::by_retention : Witness::Removed::no,
+                .is_across = early.by != late.by,
+                .is_upstream = late.by != nullptr && late.by->rule.passes_on};
+    }
+    const std::string& scope_of(const Standing& late) const {
+        return late.by != nullptr ? late.by->name : scope;
+    }
+
+    /// `pairs` end at `late`; the one with `early` stands for them all. order-key counts records.
+    void add(const Standing& early, const Standing& late, std::int64_t pairs) const {
+        if (!late_ones.insert(late.record).second && check == Check::order_key) return;
+        evidence.add(results, check, scope_of(late), witness_of(early, late),
+                     check == Check::order_key ? 1 : pairs);
+    }
+
+    /// Whatever allows the repeat also allows it to be late.
+    void add_repeat(const Standing& early, const Standing& late, Witness repeat) const {
+        if (!late_ones.insert(late.record).second) return;
+        Witness witness = witness_of(early, late);
+        witness.follows = true;
+        evidence.decide(check, scope_of(late), witness);
+        results[check_name(check)].add(scope_of(late), std::move(witness), 1,
+                                       evidence.decide(Check::dup_effect, scope, repeat));
     }
 };
 
@@ -184,18 +208,22 @@ void judge_log(const Evidence& evidence, CheckResults& results) {
         for (auto& [session, places] : sessions)
             if (rank_by_sending(evidence, places))
                 add_inversions(places, {evidence, results, Check::order_log,
-                                        evidence.partition_name(partition), ""});
+                                        evidence.partition_name(partition)});
     }
 }
 
-/// Calls `visit(standing)` for each record's first effect, in their order. `effects` calls its
-/// argument as `Scope::for_each_effect` does.
-void for_each_first_effect(const Evidence& evidence, const auto& effects, auto&& visit) {
-    RecordMarks seen(evidence.history);
-    effects([&](RecordSlot record, const Effect& effect) {
-        if (seen.mark(record))
-            visit(Standing{record, 0, effect.partition, effect.offset, effect.event});
+/// Calls `visit(standing)` for each record's first effect, in their order. Returns whether there
+/// were others.
+bool for_each_first_effect(const SharedWork& work, auto&& visit) {
+    RecordMarks seen(work.evidence.history);
+    bool has_repeats = false;
+    work.for_each([&](const RecordEffect& one) {
+        if (seen.mark(one.record))
+            visit(standing_of(one));
+        else
+            has_repeats = true;
     });
+    return has_repeats;
 }
 
 /// Two clients, no numbers: i comes before j only if i was acknowledged before j was sent.
@@ -308,9 +336,9 @@ private:
     bool found_ = false;
 };
 
-void judge_keys(const auto& effects, const KeySequences& sequences, const PairCounter& counter) {
+void judge_keys(const SharedWork& work, const KeySequences& sequences, const PairCounter& counter) {
     std::map<std::uint64_t, std::vector<Standing>> by_key;
-    for_each_first_effect(counter.evidence, effects, [&](const Standing& place) {
+    for_each_first_effect(work, [&](const Standing& place) {
         const std::uint64_t key = counter.evidence.history.made_as(place.record).key;
         if (key != 0 && !sequences.is_ordered(key)) by_key[key].push_back(place);
     });
@@ -318,10 +346,10 @@ void judge_keys(const auto& effects, const KeySequences& sequences, const PairCo
 }
 
 /// order-global: records with a number are compared by it, and the others by when they were sent.
-void judge_global(const auto& effects, const Sequence& sequence, const PairCounter& counter) {
+void judge_global(const SharedWork& work, const Sequence& sequence, const PairCounter& counter) {
     std::vector<Standing> numbered, others;
     (sequence.all_numbered() ? numbered : others).reserve(sequence.size());
-    for_each_first_effect(counter.evidence, effects, [&](Standing place) {
+    for_each_first_effect(work, [&](Standing place) {
         const std::optional<std::int64_t> number = counter.evidence.number_of(place.record);
         place.rank = number.value_or(0);
         (number ? numbered : others).push_back(place);
@@ -330,44 +358,61 @@ void judge_global(const auto& effects, const Sequence& sequence, const PairCount
     if (rank_by_sending(counter.evidence, others)) add_inversions(others, counter);
 }
 
-/// order-key and order-global, whatever the check of `counter`.
-void judge_effect_order(const auto& effects, const RepeatedKeys& repeated, PairCounter counter) {
+/// The newest record of each client that has taken effect so far.
+class NewestEffects {
+public:
+    void add(const Evidence& evidence, const Standing& place) {
+        const auto [own, is_first] = by_client_.try_emplace(place.record.client, place);
+        if (!is_first && evidence.is_older(own->second.record, place.record)) own->second = place;
+    }
+    /// Null if none is newer than `record`.
+    const Standing* after(const Evidence& evidence, RecordSlot record) const {
+        for (const auto& [client, newest] : by_client_)
+            if (evidence.is_older(record, newest.record)) return &newest;
+        return nullptr;
+    }
+
+private:
+    std::map<ClientIndex, Standing> by_client_;
+};
+
+/// A record that takes effect again after a newer one undoes that one, if only for a while.
+void judge_repeats(const SharedWork& work, const RepeatedKeys& repeated, const PairCounter& by_key,
+                   const PairCounter& overall) {
+    const Evidence& evidence = work.evidence;
+    const auto key_of = [&](RecordSlot record) { return evidence.history.made_as(record).key; };
+    std::map<std::uint64_t, NewestEffects> keys;
+    NewestEffects all;
+    work.for_each_repeat(
+        [&](const RecordEffect& again, const Witness& repeat) {
+            if (const Standing* early = all.after(evidence, again.record))
+                overall.add_repeat(*early, standing_of(again), repeat);
+            if (const auto own = keys.find(key_of(again.record)); own != keys.end())
+                if (const Standing* early = own->second.after(evidence, again.record))
+                    by_key.add_repeat(*early, standing_of(again), repeat);
+        },
+        [&](const RecordEffect& first) {
+            all.add(evidence, standing_of(first));
+            if (repeated.may_contain(key_of(first.record)))
+                keys[key_of(first.record)].add(evidence, standing_of(first));
+        });
+}
+
+/// order-key and order-global: an older record takes effect after a newer one.
+void judge_effect_order(const SharedWork& work, const RepeatedKeys& repeated,
+                        CheckResults& results) {
+    const PairCounter by_key{work.evidence, results, Check::order_key, work.name};
+    const PairCounter overall{work.evidence, results, Check::order_global, work.name};
     Sequence all;
     KeySequences keys(repeated);
-    for_each_first_effect(counter.evidence, effects, [&](const Standing& place) {
-        all.add(counter.evidence, place.record);
-        keys.add(counter.evidence, place.record);
+    const bool has_repeats = for_each_first_effect(work, [&](const Standing& place) {
+        all.add(work.evidence, place.record);
+        keys.add(work.evidence, place.record);
     });
-    counter.check = Check::order_key;
-    if (keys.found()) judge_keys(effects, keys, counter);
-    counter.check = Check::order_global;
+    if (keys.found()) judge_keys(work, keys, by_key);
     if (!all.is_as_numbered() || (!all.all_numbered() && !all.is_as_sent()))
-        judge_global(effects, all, counter);
-}
-
-void judge_services(const Evidence& evidence, const RepeatedKeys& repeated, CheckResults& results) {
-    std::map<trace::Name, std::vector<const CalledEffect*>> by_effect;
-    for (const CalledEffect& call : evidence.history.called_effects())
-        by_effect[call.effect].push_back(&call);
-    for (const auto& calls : by_effect) {
-        const auto effects = [&](auto&& visit) {
-            for (const CalledEffect* call : calls.second)
-                visit(call->record, Effect{{}, core::FlatMap::none, call->effect, call->event});
-        };
-        judge_effect_order(
-            effects, repeated,
-            {evidence, results, {}, std::string(evidence.names.text(calls.first)), ""});
-    }
-}
-
-/// Such a processor reports records as processed when it learns of their commit, which can be much
-/// later. Its real effects are its output.
-bool only_commits_output(const Evidence& evidence, const ScopeRule& rule) {
-    const auto is_own = [&](const Transaction& transaction) {
-        return std::ranges::count(rule.nodes, transaction.client) > 0;
-    };
-    return rule.emits && rule.effect.empty() &&
-           std::ranges::any_of(evidence.history.transactions().all(), is_own);
+        judge_global(work, all, overall);
+    if (has_repeats) judge_repeats(work, repeated, by_key, overall);
 }
 
 }  // namespace
@@ -376,33 +421,23 @@ void judge_order(const Evidence& evidence, const std::vector<Scope>& scopes,
                  CheckResults& results) {
     judge_log(evidence, results);
     const RepeatedKeys repeated(evidence.history);
-    for (const Scope& scope : scopes) {
-        const auto effects = [&](auto&& visit) {
-            if (only_commits_output(evidence, scope.rule))
-                for_each_output(evidence, scope, visit);
-            else
-                scope.for_each_effect(visit);
-        };
-        judge_effect_order(effects, repeated, {evidence, results, {}, scope.name, scope.name});
-    }
-    judge_services(evidence, repeated, results);
+    for (const SharedWork& work : shared_work(evidence, scopes))
+        judge_effect_order(work, repeated, results);
 }
 
-void judge_shared_order(const Evidence& evidence, std::span<const RecordEffect> effects,
-                        const std::string& reader, CheckResults& results) {
-    const auto for_each = [&](auto&& visit) {
-        for (const RecordEffect& one : effects) visit(one.record, one.effect);
-    };
-    judge_effect_order(for_each, RepeatedKeys(evidence.history),
-                       {evidence, results, {}, reader, reader});
+CheckResults order_among(const Evidence& evidence, std::span<const RecordEffect> effects) {
+    CheckResults results;
+    judge_effect_order({.evidence = evidence, .merged = {effects.begin(), effects.end()}},
+                       RepeatedKeys(evidence.history), results);
+    return results;
 }
 
 void judge_polled_order(const Evidence& evidence, const Scope& scope, Check check,
                         CheckResults& results) {
-    CheckResults of_polls;
-    judge_effect_order([&](auto&& visit) { for_each_poll(evidence, scope, visit); },
-                       RepeatedKeys(evidence.history),
-                       {evidence, of_polls, {}, scope.name, scope.name});
+    std::vector<RecordEffect> polls;
+    for_each_poll(evidence, scope,
+                  [&](RecordSlot record, const Effect& poll) { polls.push_back({record, poll}); });
+    CheckResults of_polls = order_among(evidence, polls);
     for (const auto& [kind, tally] : of_polls[check_name(check)].kinds)
         results[check_name(check)].gaps.insert(
             {CheckResult::Gap::Why::only_polls, scope.name, scope.name, kind.partition});

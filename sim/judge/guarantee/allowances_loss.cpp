@@ -170,7 +170,9 @@ Allowance Allowances::lost_unheard(const Case& one) const {
          end = one.is_hypothetical || run_.history.state(one.record).sends > 1
                    ? run_.end_after(node, end->event)
                    : nullptr)
-        if (end->crashed) return {because::crash_loses_buffer, producer.name};
+        // A shutdown flushes the producer, but does not wait for a direct call.
+        if (end->crashed || (!one.is_hypothetical && run_.history.state(one.record).called))
+            return {because::crash_loses_buffer, producer.name};
     if (!one.is_hypothetical && producer.emits && producer.is_transactional)
         if (Allowance gone = input_gone(one)) return gone;
     if (!one.is_hypothetical)

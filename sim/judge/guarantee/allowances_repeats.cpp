@@ -165,6 +165,9 @@ Allowance Allowances::inbox_failed(const GroupTerms& group, const Case& one) con
 }
 
 Allowance Allowances::dup_effect(const Case& one) const {
+    if (one.witness.is_across &&
+        (one.group == nullptr || !one.group->repeats_no_other.empty() || !one.group->has_inbox))
+        return {because::effect_is_shared, one.witness.consumer};
     if (one.group == nullptr) return written_twice(one);  // a service was called twice
     const GroupTerms& group = *one.group;
     if (!group.processes) return {};
@@ -337,6 +340,10 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
         if (Allowance late = written_late(one)) return late;
         return group.follows_commits.empty() ? moved_back(group, one) : Allowance{};
     }
+    if (witness.is_across)
+        return {is_dead_letter(run_, one.record, one.partition)
+                    ? reason_for_derived(run_, one.partition)
+                    : because::effect_is_shared};
     if (is_dead_letter(run_, one.record, one.partition)) {
         if (reason_for_derived(run_, one.partition) == because::dead_letters)
             return {because::dead_letters};

@@ -12,6 +12,8 @@ namespace brokerscope::sim::because {
 inline constexpr std::string_view min_isr_of_one = msg("min.insync.replicas is 1").english;
 inline constexpr std::string_view unclean_election_enabled = "unclean.leader.election.enable=true";
 inline constexpr std::string_view one_replica = msg("the replication factor is 1").english;
+inline constexpr std::string_view not_flushed =
+    msg("records are acknowledged before any replica has flushed them").english;
 inline constexpr std::string_view without_replication_fix =
     msg("the cluster runs without one of Kafka's replication fixes").english;
 inline constexpr std::string_view unclean_election =
@@ -26,6 +28,9 @@ inline constexpr std::string_view last_leader_removed =
     msg("no replica is eligible to lead, and a reassignment removed the last one that was").english;
 inline constexpr std::string_view registered_late =
     msg("a late request from a broker's previous process replaced its registration").english;
+inline constexpr std::string_view slow_recovery =
+    msg("a timeout or an interval of the brokers is too long for them to recover in ten minutes")
+        .english;
 inline constexpr std::string_view no_election_after_wipe =
     msg("a wiped disk left a partition without a leader, and auto.leader.rebalance.enable=false")
         .english;
@@ -110,6 +115,9 @@ inline constexpr std::string_view effect_is_shared =
 inline constexpr std::string_view reads_a_copy_too =
     msg("a group reads both a topic and a copy of its records").english;
 
+inline constexpr std::string_view never_arrived =
+    msg("the records never reached the consumer").english;
+
 // Ordering.
 inline constexpr std::string_view key_hashes_differ =
     msg("the producers' partitioners hash keys differently").english;
@@ -154,8 +162,6 @@ inline constexpr std::string_view members_differ =
 inline constexpr std::string_view concurrent_calls = msg("direct calls have no order").english;
 inline constexpr std::string_view only_polls =
     msg("a consumer without `process` missed, repeated or reordered records").english;
-inline constexpr std::string_view unassigned =
-    msg("no consumer is assigned to a partition that has records").english;
 inline constexpr std::string_view read_undecided =
     msg("a consumer read a transaction that was never decided").english;
 

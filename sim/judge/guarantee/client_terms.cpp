@@ -202,19 +202,19 @@ void weigh_processing(const scenario::Process& process, GroupTerms& terms) {
     terms.has_dead_letters |= process.on_error == OnError::dead_letter || !process.emit.empty();
 }
 
-/// An inbox works only if all members that process records share it, as the instances of one client
-/// do.
+/// An inbox works only if all members that process records share it.
 void weigh_inbox(GroupTerms& terms) {
-    std::set<std::pair<std::string, std::string>> tables;
+    std::set<std::string> tables;
     for (const scenario::Client* member : terms.members) {
         if (!member->consumer || !member->consumer->process.given) continue;
         const std::optional<scenario::Sink>& sink = member->consumer->process.sink;
         if (!sink || sink->inbox != scenario::Sink::Inbox::insert_first) return;
-        tables.emplace(member->family, sink->table);
+        tables.insert(sink->table);
         if (const std::optional<core::Duration> ttl = sink->ttl)
             terms.inbox_ttl = std::min(terms.inbox_ttl.value_or(*ttl), *ttl);
     }
     terms.has_inbox = tables.size() == 1;
+    if (terms.has_inbox) terms.inbox = *tables.begin();
 }
 
 /// A record goes to one member, so the side effects of the others do not happen.

@@ -55,9 +55,16 @@ void weigh_shared_effects(std::map<std::string, GroupTerms, std::less<>>& groups
         const std::set<std::string_view> of_all = readers[-1];
         for (std::set<std::string_view>& some : readers | std::views::values) {
             some.insert(of_all.begin(), of_all.end());
-            if (some.size() > 1)
-                for (const std::string_view name : some)
-                    groups.find(name)->second.has_own_effects = because::effect_is_shared;
+            if (some.size() < 2) continue;
+            const std::string& inbox = groups.find(*some.begin())->second.inbox;
+            const bool has_one_inbox = std::ranges::all_of(some, [&](std::string_view name) {
+                return !inbox.empty() && groups.find(name)->second.inbox == inbox;
+            });
+            for (const std::string_view name : some) {
+                GroupTerms& group = groups.find(name)->second;
+                group.has_own_effects = because::effect_is_shared;
+                if (!has_one_inbox) group.repeats_no_other = because::effect_is_shared;
+            }
         }
     }
 }

@@ -109,6 +109,24 @@ Allowance input_is_unique(Path path) {
     return {};
 }
 
+Allowance keeps_inbox(Path path) {
+    return unmet_if(path.group->has_inbox && path.group->inbox_ttl, because::inbox_expires,
+                    path.group->name);
+}
+
+Allowance fences_paused_members(Path path) {
+    const GroupTerms& terms = *path.group;
+    const bool is_fenced = terms.emits && terms.loops_once.empty() && terms.commits_first.empty();
+    return unmet_if(lacks_inbox(path) && terms.members.size() > 1 && !is_fenced,
+                    because::revoked_work_finishes_late, terms.name);
+}
+
+Allowance never_replays(Path path) {
+    if (Allowance unmet = group<&GroupTerms::commits_first, lacks_inbox>(path)) return unmet;
+    if (Allowance unmet = group<&GroupTerms::has_one_path, lacks_inbox>(path)) return unmet;
+    return input_is_unique(path);
+}
+
 /// The records that have to be in order, by key or all, share one partition.
 template <bool ByKey>
 Allowance one_partition(Path path) {
@@ -258,11 +276,11 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
     {{dup_effect}, Of::group, "Without an inbox: the group reads a topic or its copy, not both.",
      group<&G::has_one_path, lacks_inbox>},
     {{dup_effect}, Of::group, "An inbox has no `ttl`.",
-     [](Path path) {
-         return unmet_if(path.group->has_inbox && path.group->inbox_ttl, because::inbox_expires,
-                         path.group->name);
-     }, Needs::incident},
+     keeps_inbox, Needs::incident},
     {{dup_effect}, Of::service, "The caller of a service does not call again.", callers_send_once},
+    {{dup_effect}, Of::group,
+     "Groups with the same side effect for the same records share an inbox.",
+     group<&G::repeats_no_other>},
     {{commit_regress}, Of::group, "No member seeks.", group<&G::follows_commits>},
     {{commit_regress}, Of::group, "No member has a manual assignment next to other members.",
      group<&G::has_one_committer>},
@@ -303,6 +321,16 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
     {effect_order, Of::source,
      "Without an inbox: the producer is idempotent, so that no abandoned request comes last.",
      producer<&P::retries_once, lacks_inbox>, Needs::incident},
+    {effect_order, Of::group, "No other group has the same side effect for the same records.",
+     group<&G::has_own_effects>},
+    {effect_order, Of::group,
+     "Several members have an inbox, or commit in a transaction that is their only effect. "
+     "Otherwise one that was paused applies an old record after its successor's newer ones.",
+     fences_paused_members},
+    {effect_order, Of::group,
+     "Without an inbox: the requirements of `dup-effect` hold, so that no old record is applied "
+     "again.", never_replays, Needs::nothing, true},
+    {effect_order, Of::group, "An inbox has no `ttl`.", keeps_inbox, Needs::incident, true},
     {effect_order, Of::service, "The records are not direct calls.",
      [](Path path) { return Allowance{because::concurrent_calls, path.service->id}; }},
 
@@ -328,10 +356,9 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
     {{aborted_read}, Of::source, is_atomic, atomic, Needs::incident},
 
     // What only the account shows.
-    {{dup_effect, order_key, order_global}, Of::group,
-     "No other group has the same side effect for the same records.", group<&G::has_own_effects>,
-     Needs::account},
     {{lost_effect}, Of::producer, handles, producer<&P::handles_failures>, Needs::account},
+    {{lost_effect}, Of::producer, "An application with a `database` uses `write: outbox`.",
+     uses_outbox, Needs::account},
     {{lost_effect}, Of::read_topic, "A topic with a consumer is not compacted.",
      [](Path path) { return unmet_if(is_compacted(path), because::topic_compacted, path.topic); },
      Needs::account},

@@ -35,7 +35,7 @@ struct GuaranteeRequirement {
     enum class Needs : std::uint8_t {
         nothing,
         incident,  ///< an exception (exceptions.h) must also cover the violation
-        account,   ///< no check counts it; only a named guarantee with one of `checks` is violated
+        account,   ///< only the account shows it, which follows a record's whole route (routes.h)
     };
     CheckSet checks;
     Of of = Of::run;
@@ -43,6 +43,8 @@ struct GuaranteeRequirement {
     /// Why it is not met; nothing if it is.
     Allowance (*unmet)(const RecordPath&) = nullptr;
     Needs needs = Needs::nothing;
+    /// Without it, an old record can take effect again, but the newer ones then follow again too.
+    bool is_about_replays = false;
 };
 
 /// A report names the first that is not met.

@@ -4,7 +4,6 @@
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/replication_fixes.h"
 #include "sim/judge/guarantee/requirements.h"
-#include "sim/scenario/guarantee_checks.h"
 
 #include <algorithm>
 #include <array>
@@ -51,8 +50,7 @@ Allowance unmet_by_group(const Terms& terms, const GuaranteeRequirement& row,
 }
 
 /// Tries a requirement on every path that records can take. A topic that nobody uses is on none.
-Allowance unmet_in(const Terms& terms, const GuaranteeRequirement& row, std::string_view scope,
-                   bool spares_processors = false) {
+Allowance unmet_in(const Terms& terms, const GuaranteeRequirement& row, std::string_view scope) {
     if (row.of == PathPart::run) return row.unmet({terms});
     if (row.of == PathPart::producer || row.of == PathPart::written_topic)
         return unmet_by_producers(terms, row, scope);
@@ -64,8 +62,7 @@ Allowance unmet_in(const Terms& terms, const GuaranteeRequirement& row, std::str
         return {};
     }
     for (const auto& [name, group] : terms.groups())
-        if ((scope.empty() || scope == name || group.effects.contains(scope)) &&
-            !(spares_processors && group.only_passes_on))
+        if (scope.empty() || scope == name || group.effects.contains(scope))
             if (Allowance unmet = unmet_by_group(terms, row, group)) return unmet;
     return {};
 }
@@ -156,21 +153,6 @@ Promise Terms::promise(Check check, std::string_view scope) const {
     return {.given = !unmet,
             .because = std::string(unmet ? unmet.because : basis(check)),
             .subject = unmet.subject};
-}
-
-Promise Terms::promise(std::string_view guarantee) const {
-    const std::vector<Check> checks = scenario::checks_of(guarantee);
-    for (const GuaranteeRequirement& row : guarantee_requirements()) {
-        const auto matches =
-            std::ranges::count_if(checks, [&](Check check) { return row.checks.contains(check); });
-        if (matches == 0) continue;
-        // A processor's duplicates are harmless if the groups after it filter them out.
-        const bool spares_processors = matches == 1 && row.checks.contains(Check::dup_effect) &&
-                                       !scenario::judges_processors(guarantee);
-        if (const Allowance unmet = unmet_in(*this, row, "", spares_processors))
-            return {.because = std::string(unmet.because), .subject = unmet.subject};
-    }
-    return {.given = true};
 }
 
 std::string_view Terms::basis(Check check) const {

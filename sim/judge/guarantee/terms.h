@@ -54,6 +54,7 @@ struct GroupTerms {
     std::set<std::string, std::less<>> effects;
     bool processes = false;
     bool has_inbox = false;
+    std::string inbox;                        ///< the name of its database
     std::optional<core::Duration> inbox_ttl;  ///< the shortest
     /// It keeps no order for a record that it sends to a dead-letter topic.
     Obstacle orders_failures;
@@ -81,6 +82,7 @@ struct GroupTerms {
     Obstacle fences_former_owners;  ///< they cannot commit offsets in a transaction
     Obstacle has_one_path;          ///< each record reaches it through one topic
     Obstacle has_own_effects;       ///< no other group has one of them for the same records
+    Obstacle repeats_no_other;      ///< or all those groups share one inbox
     /// It has no effect but its results, and each group that reads those processes them.
     bool only_passes_on = false;
 };
@@ -112,8 +114,6 @@ public:
     std::string_view basis(Check check) const;
     /// Whether the settings guarantee a check, as the verdict, `explain` and the GUI state it.
     Promise promise(Check check, std::string_view scope) const;
-    /// The same for a named guarantee, such as `at-least-once`.
-    Promise promise(std::string_view guarantee) const;
 
 private:
     void weigh_paths();

@@ -16,8 +16,12 @@ std::optional<std::string> TransactionDecisions::on_event(const trace::Event& ev
             ids_.try_emplace(change->transactional_id, Known{*change, {}, {}}).first->second;
         // A coordinator loads its log up to the end, not the high watermark
         // (TransactionStateManager.loadTransactionMetadata), so its successor may know less.
-        if (change->cause != trace::TxnCause::loaded) {
+        const bool is_loaded = change->cause == trace::TxnCause::loaded;
+        known.loader = is_loaded ? event.node : trace::Name{};
+        std::set<trace::Partition> loaded = std::exchange(known.loaded, {});
+        if (!is_loaded) {
             known.replicated.reset();
+            known.partitions.merge(loaded);
         } else if (!known.replicated) {
             known.replicated = known.last;
         } else if (known.replicated->state == change->state &&
@@ -34,7 +38,8 @@ std::optional<std::string> TransactionDecisions::on_event(const trace::Event& ev
         const auto known = ids_.find(added->transactional_id);
         if (known != ids_.end() && states_.unfinished().contains(known->first) &&
             known->second.last.producer_epoch == added->producer_epoch)
-            known->second.partitions.insert(added->partition);
+            (event.node == known->second.loader ? known->second.loaded : known->second.partitions)
+                .insert(added->partition);
     } else if (const auto* marker = std::get_if<trace::MarkerAppended>(&event.payload)) {
         if (marker->role == trace::Role::leader)
             markers_[marker->producer_id].emplace(marker->partition, marker->commit);

@@ -26,6 +26,10 @@ private:
         std::set<core::trace::Partition> partitions;
         /// The last change that is known to be replicated, if `last` was only loaded.
         std::optional<core::trace::TxnChanged> replicated;
+        /// The coordinator that has loaded `last`, and the partitions that it found. They may not
+        /// be replicated either.
+        core::trace::Name loader = {};
+        std::set<core::trace::Partition> loaded = {};
     };
     std::optional<std::string> on_change(Known& known, const core::trace::TxnChanged& change);
 

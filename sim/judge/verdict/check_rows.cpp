@@ -2,9 +2,10 @@
 
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/routes.h"
 #include "sim/judge/verdict/real_clients.h"
 #include "sim/judge/verdict/scope_filter.h"
-#include "sim/scenario/guarantee_checks.h"
+#include "sim/scenario/guarantees.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
@@ -32,61 +33,43 @@ bool needs_consumer(Check check) {
     return check == Check::lost_delivery || check == Check::lost_effect || check == Check::unseen;
 }
 
-bool is_consumer_of(const scenario::ConsumerSpec& consumer, std::string_view topic) {
-    return std::ranges::count(consumer.subscribe, topic) > 0 ||
-           std::ranges::count(consumer.assign, topic, &core::TopicPartition::topic) > 0;
-}
-
 class RowMaker {
 public:
-    RowMaker(const scenario::Scenario& scenario, const RunFacts& facts,
-             const Allowances& allowances, const Promises& configured, Unexpected unexpected = {})
+    RowMaker(const scenario::Scenario& scenario, const RunFacts& facts, const Promises& configured)
         : scenario_(scenario),
           facts_(facts),
-          allowances_(allowances),
-          configured_(configured),
-          unexpected_(std::move(unexpected)) {}
+          allowances_(facts.allowances),
+          configured_(configured) {}
 
     void add_rows(Check check, std::vector<CheckRow>& rows) const {
         std::vector<ScopeFilter> covered;
         for (const scenario::Expectation& expectation : scenario_.expect.checks) {
-            if (expectation.name != check || (expectation.is_implied && unexpected_.is_all))
-                continue;
-            covered.push_back(expectation.is_implied ? implied_filter(check)
-                                                     : filter_for(check, expectation.scope));
+            if (expectation.name != check) continue;
+            covered.push_back(filter_for(check, expectation.scope));
             rows.push_back(make_row(check, covered.back(), expectation.must));
         }
         if (covered.empty())
             return rows.push_back(make_row(check, filter_for(check, ""), std::nullopt));
-        if (covered.front().name().empty()) return;
         // An expectation for one scope says nothing about the others.
-        if (is_part_of_guarantee(check)) {
-            CheckRow rest =
-                make_row(check, implied_filter(check).without(covered), scenario::Comparison{});
-            if (!rest.holds) rows.push_back(std::move(rest));
-            return;
-        }
-        if (facts_.allowances == nullptr) return;
         for (const CheckResult::Kind& kind : result_of(check).kinds | std::views::keys) {
             const auto selects = [&](const ScopeFilter& scope) { return scope.selects(kind); };
-            if (std::ranges::any_of(covered, selects)) continue;
+            if (kind.is_upstream || std::ranges::any_of(covered, selects)) continue;
             rows.push_back(
                 make_row(check, filter_for(check, kind.scope).without(covered), std::nullopt));
             covered.push_back(filter_for(check, kind.scope));
         }
     }
 
+    CheckRow exact_row(Check check, const std::string& scope) const {
+        const ScopeFilter filter = filter_for(check, scope);
+        CheckRow counted;
+        add_findings(check, filter, counted);
+        return make_row(check, filter, scenario::Comparison{.value = counted.found});
+    }
+
 private:
     ScopeFilter filter_for(Check check, const std::string& scope) const {
         return {scenario_, facts_.history, facts_.names, scope, check};
-    }
-
-    ScopeFilter implied_filter(Check check) const {
-        return filter_for(check, "").without_readers(unexpected_.readers);
-    }
-
-    bool is_part_of_guarantee(Check check) const {
-        return !unexpected_.is_all && scenario::is_part_of_guarantee(scenario_.expect, check);
     }
 
     std::string partition_name(PartitionIndex partition) const {
@@ -123,11 +106,12 @@ private:
         for (const auto& [kind, tally] : result.kinds) {
             if (!scope.selects(kind)) continue;
             row.found += tally.count;
-            const Allowance allowance = facts_.allowances != nullptr
-                                            ? kind.allowance
-                                            : allowances_.of(check, kind.scope, tally.first);
-            row.kinds.push_back({kind.scope, tally.count, allowances_.promise(check, allowance),
-                                 seen_as(tally.first), tally.numbers});
+            row.kinds.push_back({.scope = kind.scope,
+                                 .count = tally.count,
+                                 .promise = allowances_.promise(check, kind.allowance),
+                                 .first = seen_as(tally.first),
+                                 .numbers = tally.numbers,
+                                 .follows = kind.follows});
             for (const Witness& sample : tally.samples)
                 row.kinds.back().samples.push_back(seen_as(sample));
         }
@@ -140,7 +124,10 @@ private:
     void add_guarantee(Check check, const ScopeFilter& scope, CheckRow& row) const {
         const std::string subject = scope.for_guarantee(check);
         row.configured = subject.empty() ? configured_.at(check_name(check))
-                                         : allowances_.terms().promise(check, subject);
+                                         : configured_for(allowances_.terms(), check, subject);
+        row.configured_for_readers = check == Check::lost_effect
+                                         ? allowances_.terms().promise(check, subject)
+                                         : row.configured;
         const auto forbidden = std::ranges::find_if(
             row.kinds, [](const CheckRow::Kind& kind) { return kind.promise.given; });
         if (row.kinds.empty()) {
@@ -172,9 +159,6 @@ private:
         if (gap.why == Why::unreadable_partition)
             return {.because = std::string(because::partition_unreadable),
                     .subject = partition_name(gap.partition)};
-        if (gap.why == Why::unassigned)
-            return {.because = std::string(because::unassigned),
-                    .subject = partition_name(gap.partition)};
         std::string_view why = because::no_consumer;
         if (gap.why == Why::only_polls) why = because::only_polls;
         if (gap.why == Why::open_transaction) why = because::read_undecided;
@@ -184,52 +168,17 @@ private:
         return {.because = std::string(why), .subject = gap.consumer};
     }
 
-    std::string_view topic_of(PartitionIndex partition) const {
-        return facts_.names.text(facts_.history.partitions()[partition].topic);
-    }
-
-    bool is_processed(PartitionIndex partition) const {
-        return std::ranges::any_of(scenario_.clients, [&](const scenario::Client& client) {
-            return client.consumer && client.consumer->process.given &&
-                   is_consumer_of(*client.consumer, topic_of(partition));
-        });
-    }
-
-    /// A topic with records whose consumers never started. If no consumer got any record, also one
-    /// that has none.
-    std::optional<Promise> topic_without_reader() const {
-        std::set<std::string_view> written;
-        for (const BatchState& batch : facts_.history.batches())
-            if (batch.appended) written.insert(topic_of(batch.partition));
-        const auto& started = facts_.invariants.circumstances().incidents.first_starts;
-        for (const std::string_view topic : written) {
-            bool needs_one = has_consumer() && facts_.history.counts().polled == 0, has_one = false;
-            for (const scenario::Client& client : scenario_.clients) {
-                if (!client.consumer || !is_consumer_of(*client.consumer, topic)) continue;
-                const trace::Name* node = facts_.names.find(client.id);
-                needs_one = true;
-                has_one |= !client.dormant || (node != nullptr && started.contains(*node));
-            }
-            if (needs_one && !has_one)
-                return Promise{.because = std::string(because::unassigned),
-                               .subject = std::string(topic)};
-        }
-        return std::nullopt;
-    }
-
     /// A consumer has skipped nothing if it stopped with an error, or if records were deleted
-    /// before it started. Those records leave only the guarantee of at-least-once delivery open.
+    /// before it started. The account has those records, so the guarantee judges them.
     bool matters(Check check, const ScopeFilter& scope, const CheckResult::Gap& gap) const {
         using Why = CheckResult::Gap::Why;
-        const bool is_guarantee = is_part_of_guarantee(check);
         // Next to consumers that process records, one that only polls is an observer.
         if (gap.why == Why::only_polls)
-            return std::ranges::count(scenario_.expect.checks, check_name(check),
-                                      &scenario::Expectation::name) > 0 &&
-                   (scope.name() == gap.consumer ||
-                    (is_guarantee ? !is_processed(gap.partition)
-                                  : facts_.history.counts().processed == 0));
-        if (is_guarantee) return true;
+            return scenario::lists(scenario_.expect, check_name(check)) &&
+                   (scope.name() == gap.consumer || facts_.history.counts().processed == 0);
+        // A scenario that accepts waiting records asks only what has happened to the others.
+        if (gap.why == Why::unconsumed && scenario::lists(scenario_.expect, "waiting"))
+            return false;
         const auto has_stopped = [&](const ScopeState& state) {
             return facts_.names.text(state.name) == gap.consumer && !state.stopped.empty();
         };
@@ -287,7 +236,6 @@ private:
         for (const scenario::Client& client : scenario_.clients)
             if (client.consumer && client.dormant && is_missed(client.id, *client.consumer, scope))
                 return Promise{.because = std::string(because::no_consumer), .subject = client.id};
-        if (scope.name().empty() && is_part_of_guarantee(check)) return topic_without_reader();
         return std::nullopt;
     }
 
@@ -308,6 +256,10 @@ private:
         row.holds = must ? must->holds(row.found, sent) : !row.promise.given || row.found == 0;
         row.is_asked = must || check != Check::order_global || !row.holds ||
                        scenario::asks_for_total_order(scenario_);
+        // A duplicate is nearly always late too, which is worth a line only if order matters.
+        if ((check == Check::order_key || check == Check::order_global) && row.found > 0 &&
+            row.holds && std::ranges::all_of(row.kinds, &CheckRow::Kind::follows))
+            row.is_asked = scenario::asks_for(scenario_.expect, check);
         row.status = row.found > 0 ? Status::violated : Status::held;
         if (must && needs_consumer(check) && !has_consumer())
             row.reason = {.because = std::string(because::never_a_consumer)};
@@ -331,7 +283,6 @@ private:
     const RunFacts& facts_;
     const Allowances& allowances_;
     const Promises& configured_;
-    Unexpected unexpected_;
 };
 
 }  // namespace
@@ -341,17 +292,22 @@ bool shows_transactions(const scenario::Scenario& scenario, const RunFacts& fact
            scenario::expects_transactions(scenario);
 }
 
-std::vector<CheckRow> rows_of_check(const scenario::Scenario& scenario, const RunFacts& facts,
-                                    const Allowances& allowances, const Promises& configured,
-                                    Check check, Unexpected unexpected) {
-    std::vector<CheckRow> rows;
-    RowMaker(scenario, facts, allowances, configured, std::move(unexpected)).add_rows(check, rows);
-    return rows;
+Promise configured_for(const Terms& terms, Check check, std::string_view scope) {
+    Promise own = terms.promise(check, scope);
+    // A side effect is missing wherever on its way the record is lost.
+    if (check != Check::lost_effect || !own.given) return own;
+    const Promise whole = promise_of(gaps_of(terms, check, scope));
+    return whole.given ? own : whole;
+}
+
+CheckRow exact_row(const scenario::Scenario& scenario, const RunFacts& facts,
+                   const Promises& configured, Check check, const std::string& scope) {
+    return RowMaker(scenario, facts, configured).exact_row(check, scope);
 }
 
 std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts,
-                                 const Allowances& allowances, const Promises& configured) {
-    const RowMaker maker(scenario, facts, allowances, configured);
+                                 const Promises& configured) {
+    const RowMaker maker(scenario, facts, configured);
     std::vector<CheckRow> rows;
     const bool has_transactions = shows_transactions(scenario, facts);
     for (const CheckInfo& info : check_table)

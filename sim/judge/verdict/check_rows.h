@@ -1,6 +1,7 @@
 #pragma once
 // Compares what the checks found with what the scenario expects and what Kafka guarantees.
 
+#include "sim/judge/guarantee/terms.h"
 #include "sim/judge/verdict/report.h"
 
 #include <vector>
@@ -11,18 +12,14 @@ namespace brokerscope::sim {
 /// whole run. A guarantee that is violated in a scope that the scenario does not name gets a row
 /// too.
 std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts,
-                                 const Allowances& allowances, const Promises& configured);
+                                 const Promises& configured);
 
-/// What the named guarantees do not expect of a check. Written expectations always stay.
-struct Unexpected {
-    std::set<std::string, std::less<>> readers = {};  ///< what it finds about these
-    bool is_all = false;
-};
+/// The row that the check would have if the scenario expected exactly what it found.
+CheckRow exact_row(const scenario::Scenario& scenario, const RunFacts& facts,
+                   const Promises& configured, Check check, const std::string& scope);
 
-/// The rows of one check, as above.
-std::vector<CheckRow> rows_of_check(const scenario::Scenario& scenario, const RunFacts& facts,
-                                    const Allowances& allowances, const Promises& configured,
-                                    Check check, Unexpected unexpected);
+/// Whether the settings guarantee a check.
+Promise configured_for(const Terms& terms, Check check, std::string_view scope);
 
 /// Does the report have the checks and invariants about transactions?
 bool shows_transactions(const scenario::Scenario& scenario, const RunFacts& facts);

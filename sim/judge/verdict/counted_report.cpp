@@ -1,6 +1,7 @@
 #include "sim/judge/verdict/counted_report.h"
 
 #include "sim/judge/guarantee/promises_to_programs.h"
+#include "sim/scenario/guarantees.h"
 
 #include <algorithm>
 
@@ -60,8 +61,8 @@ void extend_by_counts(Report& report, const scenario::Scenario& scenario,
     for (ClientRow& row : report.clients) row.counts = counts_of(row.name);
     extend_checks(report, scenario, counts.findings(), reason);
     for (FigureRow& row : report.figures) {
-        row.is_judged =
-            std::ranges::count(scenario.expect.counts, row.name, &scenario::Expectation::name) > 0;
+        row.is_judged = scenario::lists(scenario.expect, row.name) && row.name != "waiting" &&
+                        row.name != "dead-letters";
         row.found = row.is_judged ? count_named(counts_of(row.scope), row.name) : 0;
         row.holds = row.is_judged && row.expected.holds(row.found, report.counts.sent);
     }
@@ -72,11 +73,26 @@ void extend_by_counts(Report& report, const scenario::Scenario& scenario,
         row.status = Status::not_judged;
         row.reason = reason;
     }
+    // Of the default, counts can tell only whether acknowledged records were lost.
+    const bool has_default =
+        std::erase_if(report.guarantees, [](const auto& row) { return row.is_default; }) > 0 ||
+        scenario.expect.guarantees.empty();
     for (GuaranteeRow& row : report.guarantees) {
         row.status = Status::not_judged;
-        row.causes = {{.kind = GuaranteeRow::Cause::Kind::check,
-                       .check = std::string(check_name(Check::lost_delivery))}};
+        row.causes = {{.kind = GuaranteeRow::Cause::Kind::stopped_early}};
+        row.also_open.clear();
     }
+    const auto is_loss = [](const CheckRow& row) {
+        return row.name == Check::lost_acked && !row.expected && row.found > 0;
+    };
+    if (has_default && std::ranges::any_of(report.checks, is_loss))
+        report.guarantees.push_back(
+            {.name = std::string(to_string(scenario::Guarantee::by_default)),
+             .is_default = true,
+             .status = Status::violated,
+             .causes = {{.kind = GuaranteeRow::Cause::Kind::check,
+                         .accepted_by = std::string(check_name(Check::lost_acked))}}});
+    report.accepting.clear();
     // They would describe only the beginning.
     report.account.clear();
     report.effects.clear();

@@ -1,15 +1,17 @@
 #pragma once
-// Judges the guarantees that a scenario names. One holds only if the account shows that the user
-// got it: a run in which no check fires can still have delivered nothing.
+// Applies the verdict on records (record_rules.h) to every topic and side effect of a run. A
+// guarantee holds only if the account shows that the user got it, so a run that proves nothing
+// does not pass either.
 
+#include "sim/judge/guarantee/terms.h"
 #include "sim/judge/verdict/report.h"
 
 namespace brokerscope::sim {
 
-/// Fills in `report.guarantees`. A check that is expected only as part of a guarantee stops being
-/// expected if the account shows that what it found did no harm, as when a retry group processes
-/// what another group skipped. Pre: `report` has its checks, its account and its effects.
-void judge_guarantees(const scenario::Scenario& scenario, const RunFacts& facts,
-                      const Allowances& allowances, Report& report);
+/// A row for each guarantee that the scenario names, and one for the default if any record falls
+/// under it. Pre: `report` has its checks, its counts, its account and its effects.
+std::vector<GuaranteeRow> judge_guarantees(const scenario::Scenario& scenario,
+                                           const RunFacts& facts, const Terms& terms,
+                                           const Report& report);
 
 }  // namespace brokerscope::sim

@@ -80,6 +80,11 @@ Counts reported_counts(const scenario::Scenario& scenario, const RunFacts& facts
     const trace::Name* node = facts.names.find(client);
     if (!client.empty() && node == nullptr) return {};
     Counts counts = client.empty() ? facts.history.counts() : facts.history.counts_of(*node);
+    for (const EffectEntry& effect : facts.effects) {
+        if (!client.empty() || effect.role != EffectEntry::Role::final) continue;
+        counts.dead_letters += effect.sum[RecordEnd::dead_lettered].count;
+        counts.waiting += effect.sum.count(RecordClass::waiting);
+    }
     if (!scenario.came.outside) return counts;
     for (const ClientState& state : facts.history.clients()) {
         const std::string_view name = facts.names.text(state.name);

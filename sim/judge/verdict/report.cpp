@@ -3,6 +3,8 @@
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/metrics/compared_figures.h"
+#include "sim/judge/verdict/acceptances.h"
+#include "sim/judge/verdict/accepting_lines.h"
 #include "sim/judge/verdict/check_rows.h"
 #include "sim/judge/verdict/guarantee_rows.h"
 #include "sim/judge/verdict/real_clients.h"
@@ -30,7 +32,7 @@ void add_figures(const scenario::Scenario& scenario, const RunFacts& facts, Repo
     const std::int64_t sent = report.counts.sent;
     for (const scenario::Expectation& wanted : scenario.expect.counts) {
         FigureRow row{.name = wanted.name, .scope = wanted.scope, .expected = wanted.must};
-        row.found = count_named(reported_counts(scenario, facts, wanted.scope), wanted.name);
+        row.found = expected_count(scenario, facts, wanted.name);
         row.is_judged = sent > 0 || wanted.must.unit != scenario::Comparison::Unit::percent;
         row.holds = row.is_judged && wanted.must.holds(row.found, sent);
         report.figures.push_back(std::move(row));
@@ -159,29 +161,15 @@ void add_unreadable(const RunFacts& facts, Report& report) {
     std::ranges::sort(report.unreadable);
 }
 
-void add_checks_and_guarantees(const scenario::Scenario& scenario, const RunFacts& facts,
-                               Report& report) {
-    const RunEnding assumed{.settled = scenario.settle == scenario::Settle::all &&
-                                       !has_endless_fault(scenario.faults)};
-    std::optional<Allowances> own;
-    const Allowances& allowances = facts.allowances != nullptr
-                                       ? *facts.allowances
-                                       : own.emplace(scenario, facts.history, facts.names,
-                                                     facts.invariants.circumstances(), assumed);
+void add_checks(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
     for (const CheckInfo& info : check_table)
-        report.configured[info.name] = allowances.terms().promise(info.check, "");
-    report.checks = check_rows(scenario, facts, allowances, report.configured);
-    if (!facts.account) return;
-    report.account = *facts.account;
-    report.effects = facts.effects;
-    // The order checks compare first effects. They promise nothing once a duplicate has come last.
-    const bool has_stale_key = std::ranges::any_of(
-        report.account, [](const AccountEntry& entry) { return entry.stale_keys.count > 0; });
-    for (CheckRow& row : report.checks)
-        if (has_stale_key && (row.name == Check::order_key || row.name == Check::order_global) &&
-            row.found == 0 && row.promise.given)
-            row.promise = row.configured;
-    judge_guarantees(scenario, facts, allowances, report);
+        report.configured[info.name] = configured_for(facts.allowances.terms(), info.check, "");
+    report.checks = check_rows(scenario, facts, report.configured);
+    for (const auto& [name, result] : facts.checks)
+        if (std::ranges::count(report.checks, name, &CheckRow::name) > 0) {
+            report.scopes[std::string(name)] = result.by_scope;
+            report.scopes[std::string(name)][""] = result.found;
+        }
 }
 
 }  // namespace
@@ -217,8 +205,16 @@ std::int64_t count_named(const Counts& counts, std::string_view name) {
     if (name == "alarms") return counts.alarms;
     if (name == "retries") return counts.retries;
     if (name == "elections") return counts.elections;
+    if (name == "dead-letters") return counts.dead_letters;
+    if (name == "waiting") return counts.waiting;
     ASSERT(name == "rebalances", "a count that the language knows and the report does not");
     return counts.rebalances;
+}
+
+std::int64_t expected_count(const scenario::Scenario& scenario, const RunFacts& facts,
+                            std::string_view name) {
+    return count_named(reported_counts(scenario, facts), name) +
+           (name == "failed" ? other_failed_sends(scenario, facts) : 0);
 }
 
 Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
@@ -238,13 +234,22 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
         report.outside = {outside->event.value, outside->time.ns,
                           std::string(facts.names.text(outside->node)),
                           std::string(trace::name_of(outside->how))};
-    add_checks_and_guarantees(scenario, facts, report);
-    for (const auto& [name, result] : facts.checks)
-        if (std::ranges::count(report.checks, name, &CheckRow::name) > 0)
-            report.scopes[std::string(name)] = result.by_scope;
+    report.account = facts.account;
+    report.effects = facts.effects;
+    add_checks(scenario, facts, report);
     if (!facts.incomplete) add_unreadable(facts, report);
     add_figures(scenario, facts, report);
     if (!facts.incomplete) add_compared(scenario, facts, report);
+    report.guarantees = judge_guarantees(scenario, facts, facts.allowances.terms(), report);
+    // Records are expected to wait in a run that was stopped early.
+    std::erase_if(report.guarantees, [&](const GuaranteeRow& row) {
+        return facts.incomplete && row.is_default && row.status != Status::violated;
+    });
+    for (GuaranteeRow& row : report.guarantees)
+        if (facts.incomplete && row.status == Status::held) {
+            row.status = Status::not_judged;
+            row.causes = {{.kind = GuaranteeRow::Cause::Kind::stopped_early}};
+        }
     add_invariants(scenario, facts, report);
     for (const trace::KindIndex kind : scenario.expect.reaches)
         if (kind >= facts.kinds_seen.size() || !facts.kinds_seen[kind])
@@ -253,6 +258,7 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
     add_failures(facts, report);
     report.nobody_connected = scenario.came.nobody_connected;
     report.verdict = verdict_of(report, facts.incomplete);
+    report.accepting = accepting_lines(scenario, facts, report);
     return report;
 }
 

@@ -39,11 +39,9 @@ struct RunFacts {
     core::Instant end;
     bool reached_duration = false;  ///< it ended by its time, not by its own end
     bool incomplete = false;        ///< stopped by --until
-    /// What decided the violations in `checks`. If null, the first of each kind is decided here.
-    const Allowances* allowances = nullptr;
-    /// Without it, a named guarantee stands only for its checks.
-    std::optional<Account> account = std::nullopt;
-    Effects effects = {};
+    const Allowances& allowances;   ///< what decided the violations in `checks`
+    Account account;
+    Effects effects;
 };
 
 enum class RunVerdict : std::uint8_t {
@@ -87,6 +85,8 @@ struct CheckRow {
     Status status = Status::held;
     /// Whether the settings alone guarantee the check.
     Promise configured;
+    /// The same, if records are known to reach the consumers. Only lost-effect differs.
+    Promise configured_for_readers;
     /// Why it was not judged, or else why it is not guaranteed. `because` is empty if neither.
     Promise reason;
     /// Violations with the same scope, consumer and partition, allowed for the same reason or not
@@ -99,45 +99,69 @@ struct CheckRow {
         /// The number of the last record of each violation. They all have the same sender.
         std::vector<std::int64_t> numbers = {};
         std::vector<Seen> samples = {};  ///< a few later violations, up to the last
+        bool follows = false;            ///< from what another check counts
     };
     std::vector<Kind> kinds;  ///< all violations, the most common kind first
 };
 
-/// A guarantee that the scenario names, judged on the account and on its checks.
+/// A guarantee, judged on the account.
 struct GuaranteeRow {
     std::string name;
+    std::string scope = {};   ///< a topic or a side effect; empty: all others
+    bool is_default = false;  ///< the scenario does not name it
     Status status = Status::held;
     /// What violated it, or else left it open.
     struct Cause {
         enum class Kind : std::uint8_t {
             records,  ///< that ended as `end`
+            lost_later,
             stale_keys,
-            stale_end,
             split_keys,
-            late,  ///< effects that several readers had out of order
-            check,
+            late,
+            check,  ///< `accepted_by`, about transactions
             nothing_delivered,
+            idle_reader,
+            unread_topic,
             no_reader,
             restless,
             no_repeated_key,
             single_record,
+            stopped_early,  ///< or its history was
         };
         Kind kind = Kind::records;
         std::size_t entry = 0;  ///< in the account; for the kinds before `check`, and `restless`
         RecordEnd end = RecordEnd::once;
-        std::string check = {};
         CountedRecords records = {};  ///< the business records, without those that are accepted
-        /// If several readers share the effect: its totals, and those readers.
+        /// If several readers share the effect: its totals.
         std::optional<AccountEntry> shared = std::nullopt;
         std::vector<std::string> readers = {};
+        std::string writer = {};  ///< of `output_dropped`
+        /// The side effect that the records were meant for, the topic that they were sent to, and
+        /// all topics on their way. `path` is empty if the cause is about the whole run.
+        std::string effect = {}, source = {};
+        std::set<std::string> path = {};
+        /// Keys of `expect` that count all these records; empty if there is none.
+        std::string accepted_by = {}, or_accepted_by = {};
     };
     std::vector<Cause> causes = {};
-    /// The checks whose own expectations accept something that would have violated it.
+    std::vector<Cause> also_open = {};  ///< if it was violated
+    /// The keys of `expect` that accept something that would have violated it.
     std::set<std::string> exceptions = {};
     Promise configured = {};  ///< whether the settings give it
-    /// The readers that it is not about: they only poll what another one processes, or they had no
-    /// record to read.
-    std::vector<std::string> observers = {}, idle_readers = {};
+    /// The readers that it is not about, because they only poll what another one processes.
+    std::vector<std::string> observers = {};
+
+    /// `at-least-once (orders)`.
+    std::string title() const { return scope.empty() ? name : name + " (" + scope + ")"; }
+    /// The default is worth a line only where it decides the verdict, or would.
+    bool is_worth_showing() const { return !is_default || status != Status::held; }
+};
+GuaranteeRow::Cause::Kind kind_of(EffectEntry::Flaw::Kind kind);
+
+/// An entry of `expect`, in YAML.
+struct AcceptingLine {
+    std::string key, value;
+    bool replaces = false;  ///< `expect` has this key
 };
 
 /// A count or a metric that the scenario names. `scope`, where it is compared with a variant:
@@ -208,7 +232,7 @@ struct Report {
     std::vector<ClientRow> clients;
     std::vector<FaultRow> faults;
     MetricValues metrics;
-    /// By check: what was found, by effect, consumer or partition.
+    /// By check: what was found, by effect, consumer or partition, and in all under the empty name.
     std::map<std::string, std::map<std::string, std::int64_t>, std::less<>> scopes;
     /// Partitions to which records were sent, and which the final audit could not read.
     std::vector<std::string> unreadable;
@@ -222,10 +246,15 @@ struct Report {
     /// Why a server could only count its records; see counted_report.h.
     std::optional<Promise> limited_history = std::nullopt;
     Effects effects = {};
+    std::vector<AcceptingLine> accepting = {};  ///< with these, the run would pass
 };
 
 /// A count by its name in `expect`.
 std::int64_t count_named(const Counts& counts, std::string_view name);
+
+/// What an expectation of that count is compared with.
+std::int64_t expected_count(const scenario::Scenario& scenario, const RunFacts& facts,
+                            std::string_view name);
 
 Report make_report(const scenario::Scenario& scenario, const RunFacts& facts);
 

@@ -23,6 +23,11 @@ ScopeFilter::ScopeFilter(const scenario::Scenario& scenario, const ClientHistory
             }))
             writers_.insert(client.id);
     }
+    if (check != Check::order_key && check != Check::order_global) return;
+    for (const scenario::Client& client : scenario.clients)
+        if (client.consumer && own_work_.contains(client.consumer->process.effect))
+            colleagues_.insert(client.consumer->group().empty() ? client.id
+                                                                : client.consumer->group());
 }
 
 void ScopeFilter::add_consumer(const scenario::Scenario& scenario, const scenario::Client& client,
@@ -40,6 +45,9 @@ void ScopeFilter::add_consumer(const scenario::Scenario& scenario, const scenari
     if (process.emit == scope_ && check == Check::lost_unheard) writers_.insert(client.id);
     if (!is_named && !has_effect && (group != scope_ || scenario.topic(scope_) != nullptr)) return;
     consumers_.insert(group);
+    if (check == Check::lost_effect || check == Check::dup_effect || check == Check::order_key ||
+        check == Check::order_global)
+        own_work_.insert(process.effect.empty() ? group : process.effect);
     read_topics_.insert(consumer.subscribe.begin(), consumer.subscribe.end());
     for (const core::TopicPartition& partition : consumer.assign)
         read_topics_.insert(partition.topic);
@@ -50,20 +58,17 @@ ScopeFilter ScopeFilter::without(std::vector<ScopeFilter> others) && {
     return std::move(*this);
 }
 
-ScopeFilter ScopeFilter::without_readers(std::set<std::string, std::less<>> readers) && {
-    excluded_readers_ = std::move(readers);
-    return std::move(*this);
-}
-
 bool ScopeFilter::is_excluded(const CheckResult::Kind& kind) const {
-    if (excluded_readers_.contains(kind.consumer)) return true;
     return std::ranges::any_of(excluded_,
                                [&](const ScopeFilter& other) { return other.selects(kind); });
 }
 
 bool ScopeFilter::selects(const CheckResult::Kind& kind) const {
     if (is_excluded(kind)) return false;
-    if (scope_.empty() || kind.scope == scope_) return true;
+    if (kind.is_upstream) return consumers_.contains(kind.consumer);
+    if (scope_.empty() || kind.scope == scope_ || own_work_.contains(kind.scope) ||
+        colleagues_.contains(kind.consumer))
+        return true;
     const auto is_producer = [&](trace::Name name) {
         return producers_.contains(names_.text(name)) ||
                (kind.consumer.empty() && processors_.contains(names_.text(name)));
@@ -89,16 +94,14 @@ bool ScopeFilter::selects(const Witness& witness) const {
                                      .consumer = witness.consumer,
                                      .topic = witness.topic,
                                      .producer = witness.producer,
-                                     .others = witness.others});
+                                     .others = witness.others,
+                                     .is_upstream = witness.is_upstream});
 }
 
 bool ScopeFilter::selects(const CheckResult::Gap& gap) const {
     const trace::Name topic = history_.partitions()[gap.partition].topic;
     const CheckResult::Kind kind{.scope = gap.scope, .consumer = gap.consumer, .topic = topic};
     if (selects(kind)) return true;
-    // A partition that nobody reads is not about the reader that its gap happens to name.
-    if (gap.why == CheckResult::Gap::Why::unassigned && excluded_readers_.contains(gap.consumer))
-        return selects(CheckResult::Kind{.scope = gap.scope, .topic = topic});
     if (producers_.empty() && processors_.empty()) return false;
     return std::ranges::any_of(history_.batches(), [&](const BatchState& batch) {
         if (batch.partition != gap.partition) return false;

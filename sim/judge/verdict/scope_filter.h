@@ -2,9 +2,10 @@
 // Which violations an expectation with a scope is about, as in `lost-acked: {orders: 0}`.
 //
 // A scope is a side effect, a topic, a client or a family of clients. A consumer stands for its
-// whole group, and in a check about logs for the topics that it reads. If a name could mean several
-// of these, a check about consumers prefers a consumer or a side effect to a topic. A violation
-// that involves several topics or clients belongs to each of them.
+// whole group, in a check about side effects for its effect in all groups, and in a check about
+// logs for the topics that it reads. If a name could mean several of these, a check about consumers
+// prefers a consumer or a side effect to a topic. A violation that involves several topics or
+// clients belongs to each of them.
 
 #include "sim/judge/check/checks.h"
 #include "sim/scenario/scenario.h"
@@ -22,8 +23,6 @@ public:
 
     /// Leaves out what `others` select.
     ScopeFilter without(std::vector<ScopeFilter> others) &&;
-    /// Leaves out what is about these groups, or consumers without one.
-    ScopeFilter without_readers(std::set<std::string, std::less<>> readers) &&;
 
     /// Does the scope name this group, or this consumer without one?
     bool names_consumer(std::string_view name) const { return consumers_.contains(name); }
@@ -51,7 +50,9 @@ private:
     std::set<std::string, std::less<>> writers_;  ///< the clients or groups that write to the topic
     std::set<std::string, std::less<>> other_effects_;
     std::vector<ScopeFilter> excluded_;
-    std::set<std::string, std::less<>> excluded_readers_;
+    /// The side effects, or the unnamed work, of the consumers that it names.
+    std::set<std::string, std::less<>> own_work_;
+    std::set<std::string, std::less<>> colleagues_;  ///< other groups with those side effects
     std::string service_effect_;
     bool is_effect_ = false;
 };

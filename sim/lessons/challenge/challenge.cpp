@@ -1,5 +1,4 @@
 #include "sim/lessons/challenge/challenge.h"
-#include "sim/lessons/model/contains.h"
 
 #include "sim/lessons/model/lab.h"
 #include "sim/scenario/load.h"
@@ -20,7 +19,7 @@ namespace {
 bool strikes_only(const Recording& recording, std::size_t fault,
                   const std::vector<std::string>& nodes) {
     const auto is_one = [&](trace::Name node) {
-        return contains(nodes, recording.names().text(node));
+        return std::ranges::contains(nodes, recording.names().text(node));
     };
     TraceReader reader(recording.store());
     trace::EventId fired = trace::no_event;
@@ -93,11 +92,11 @@ Judged judge(const Try& challenge, const Recording& recording, std::size_t own_f
         ActUse use{.word = std::string(scenario::name_of(acts[i].action)),
                    .yaml = scenario::to_yaml(acts[i])};
         const std::size_t row = own_faults + i;
-        use.allowed = contains(challenge.allowed, use.word) &&
+        use.allowed = std::ranges::contains(challenge.allowed, use.word) &&
                       (challenge.on.empty() || strikes_only(recording, row, challenge.on));
         const std::vector<FaultRow>& ledger = recording.report().faults;
         use.vacuous = row >= ledger.size() || ledger[row].vacuous();
-        use.is_undone = !use.vacuous && contains(lasting, use.word) &&
+        use.is_undone = !use.vacuous && std::ranges::contains(lasting, use.word) &&
                         std::holds_alternative<std::monostate>(acts[i].end);
         if (!use.vacuous) ++judged.used;
         all_allowed = all_allowed && use.allowed;
@@ -121,20 +120,20 @@ bool may_strike(const Try& challenge, std::string_view entity, const ClusterView
     const std::string_view rest = entity.substr(colon + 1);
     if (kind == "link") {
         const std::size_t middle = rest.find('~');
-        return contains(challenge.on, rest.substr(0, middle)) ||
+        return std::ranges::contains(challenge.on, rest.substr(0, middle)) ||
                (middle != std::string_view::npos &&
-                contains(challenge.on, rest.substr(middle + 1)));
+                std::ranges::contains(challenge.on, rest.substr(middle + 1)));
     }
     if (kind == "message") {
         std::int64_t number = 0;
         std::from_chars(rest.data(), rest.data() + rest.size(), number);
         const MessageView* flying = view.message(trace::MessageId{number});
         return flying == nullptr ||
-               contains(challenge.on, view.names().text(flying->message.from)) ||
-               contains(challenge.on, view.names().text(flying->message.to));
+               std::ranges::contains(challenge.on, view.names().text(flying->message.from)) ||
+               std::ranges::contains(challenge.on, view.names().text(flying->message.to));
     }
     const std::string node = node_under(entity);
-    return !node.starts_with("node:") || contains(challenge.on, node.substr(5));
+    return !node.starts_with("node:") || std::ranges::contains(challenge.on, node.substr(5));
 }
 
 std::shared_ptr<const Recording> solve(const Try& challenge, const scenario::Scenario& scenario) {

@@ -1,7 +1,6 @@
 #include "sim/lessons/challenge/lab_attempt.h"
 
 #include "sim/lessons/challenge/answer_actions.h"
-#include "sim/lessons/model/contains.h"
 #include "sim/run/builder.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/load.h"
@@ -170,19 +169,23 @@ Moves moves_in(const Recording& run, std::vector<std::string> settings) {
 
 std::expected<Attempt, std::string> replay(const Lesson& lab, const Moves& moves,
                                            const OnProgress& go_on) {
+    return replay(lab, std::get<Try>(lab.steps.back().what), moves, go_on);
+}
+
+std::expected<Attempt, std::string> replay(const Lesson& lesson, const Try& task,
+                                           const Moves& moves, const OnProgress& go_on) {
     constexpr std::size_t actions_max = 50;  // those without an effect do not count
-    const Try& task = std::get<Try>(lab.steps.back().what);
     if (!are_offered(moves.settings, task))
         return std::unexpected("the lab does not offer these settings");
     if (moves.actions.size() > actions_max) return std::unexpected("there are too many actions");
-    auto story = with_settings(lab, task, moves.settings);
+    auto story = with_settings(lesson, task, moves.settings);
     if (!story) return std::unexpected(story.error());
     const std::size_t own_faults = story->faults.size();
     const auto not_offered = std::unexpected("the lab does not offer one of the actions");
     for (const std::string& text : moves.actions) {
         const auto action = scenario::load_fault(text, *story);
         if (!action || !has_time_of_a_click(action->trigger) ||
-            !contains(task.allowed, name_of(action->action)))
+            !std::ranges::contains(task.allowed, name_of(action->action)))
             return not_offered;
         add_growth(*story, action->action);
         story->faults.push_back(*action);

@@ -26,8 +26,10 @@ struct Attempt {
 /// Gets the share that is done. False interrupts the work, whose error is then empty.
 using OnProgress = std::function<bool(double)>;
 
-/// Fails on a move that the screen does not offer, such as one crash of three brokers. Pre: `lab`
-/// is a student's variant, and its task is a challenge.
+/// Fails on a move that the screen does not offer, such as one crash of three brokers.
+std::expected<Attempt, std::string> replay(const Lesson& lesson, const Try& task,
+                                           const Moves& moves, const OnProgress& go_on);
+/// Pre: `lab` is a student's variant, and its task is a challenge.
 std::expected<Attempt, std::string> replay(const Lesson& lab, const Moves& moves,
                                            const OnProgress& go_on);
 

@@ -1,7 +1,6 @@
 #include "sim/lessons/challenge/placements.h"
 
 #include "core/base/error_code.h"
-#include "sim/lessons/model/contains.h"
 #include "sim/lessons/model/prepared_lesson.h"
 #include "sim/scenario/event_fields.h"
 
@@ -96,7 +95,9 @@ public:
     }
 
 private:
-    bool is_meant(std::string_view node) const { return on_.empty() || contains(on_, node); }
+    bool is_meant(std::string_view node) const {
+        return on_.empty() || std::ranges::contains(on_, node);
+    }
 
     void on_messages(const Action& action, bool requests_only = false) {
         for (const trace::Message& message : messages_) {

@@ -8,7 +8,6 @@
 #include "sim/lessons/lint/spoilers.h"
 #include "sim/lessons/lint/track_rules.h"
 #include "sim/lessons/lint/wording.h"
-#include "sim/lessons/model/contains.h"
 #include "sim/lessons/model/find_stop.h"
 #include "sim/lessons/model/lab.h"
 #include "sim/lessons/model/written_text.h"
@@ -102,7 +101,8 @@ private:
     void complain(Place place, std::string_view what) {
         std::string line =
             fmt::format("{}:{}:{}: {}", lesson_.path, place.line, place.column, what);
-        if (!contains(report_.complaints, line)) report_.complaints.push_back(std::move(line));
+        if (!std::ranges::contains(report_.complaints, line))
+            report_.complaints.push_back(std::move(line));
     }
     void unknown_word(Place place, std::string_view word) {
         complain(place, fmt::format("\"{}\" is not in the glossary{}", word,

@@ -1,6 +1,7 @@
 #include "sim/lessons/lint/track_rules.h"
 
-#include "sim/lessons/model/contains.h"
+#include <algorithm>
+
 #include "sim/lessons/model/tracks.h"
 
 #include <fmt/format.h>
@@ -16,7 +17,8 @@ std::vector<std::string> unmet_needs(const Lesson& lesson, const Library& librar
         if (own == ids.end()) return;
         ids.erase(own, ids.end());
         std::vector<std::string> missing = lesson.needs;
-        std::erase_if(missing, [&](const std::string& id) { return contains(ids, id); });
+        std::erase_if(missing,
+                      [&](const std::string& id) { return std::ranges::contains(ids, id); });
         if (!missing.empty())
             complaints.push_back(fmt::format(
                 "this lesson needs {}, which {} does not have before it: change the order, or add "

@@ -4,6 +4,7 @@
 #include "sim/lessons/model/load.h"
 #include "sim/lessons/model/tracks.h"
 #include "sim/lessons/model/written_text.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/yaml/document.h"
 #include "sim/session/library.h"
 
@@ -42,10 +43,10 @@ public:
         if (fs::is_directory(path, error)) {
             const std::string course = (fs::path(path) / "course.yaml").generic_string();
             fs::exists(course, error) ? add_course(course) : add_folder(path);
-        } else if (const auto text = text_of_file(path); !text) {
-            complain(
-                fmt::format("brokerscope: {}: {}", path,
-                            fs::exists(path, error) ? "cannot be read" : "there is no such file"));
+        } else if (const auto text = read_input_file(path); !text) {
+            complain(fmt::format("brokerscope: {}: {}", path,
+                                 fs::exists(path, error) ? "cannot be read: " + text.error()
+                                                         : "there is no such file"));
         } else if (may_have(*text, "modules")) {
             add_course(path);
         } else if (add_file(path, *text) == 0 && library_.errors.size() == errors_before_) {

@@ -6,6 +6,7 @@
 #include "sim/lessons/model/find_stop.h"
 #include "sim/lessons/model/lab.h"
 #include "sim/lessons/model/opening.h"
+#include "sim/scenario/guarantees.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/variant_title.h"
@@ -263,10 +264,8 @@ public:
             if (row.name == name && row.scope.value_or("") == scope) return row.found;
         const auto scopes = report.scopes.find(name);
         if (scopes == report.scopes.end()) return 0;
-        std::int64_t sum = 0;
-        for (const auto& [own, found] : scopes->second)
-            if (scope.empty() || own == scope) sum += found;
-        return sum;
+        const auto own = scopes->second.find(scope);
+        return own == scopes->second.end() ? 0 : own->second;
     }
 
 private:
@@ -321,7 +320,13 @@ std::vector<Finding> hold_against(const scenario::Expect& expect, const Report& 
              .holds = wanted.must.holds(found, report.counts.sent),
              .witness = witness_of(wanted, report)});
     };
-    for (const scenario::Expectation& check : expect.checks)
+    // A goal shows numbers, so a guarantee stands for its checks.
+    std::vector<scenario::Expectation> checks = expect.checks;
+    for (const scenario::ExpectedGuarantee& guarantee : expect.guarantees)
+        for (const Check check : checks_of(guarantee.name))
+            if (std::ranges::count(checks, check_name(check), &scenario::Expectation::name) == 0)
+                checks.push_back({std::string(check_name(check)), guarantee.scope, {}});
+    for (const scenario::Expectation& check : checks)
         put(check, Preparation::found_by(check.name, check.scope, report));
     for (const scenario::Expectation& count : expect.counts) {
         std::int64_t found = 0;

@@ -1,6 +1,5 @@
 #include "sim/lessons/model/tracks.h"
 
-#include "sim/lessons/model/contains.h"
 #include "sim/lessons/model/written_text.h"
 
 #include <algorithm>
@@ -102,7 +101,7 @@ std::vector<std::string> ids_in(const std::vector<Module>& modules) {
     for (const Module& module : modules)
         for (const auto* list : {&module.lessons, &module.further, &module.labs})
             for (const std::string& id : *list)
-                if (!contains(ids, id)) ids.push_back(id);
+                if (!std::ranges::contains(ids, id)) ids.push_back(id);
     return ids;
 }
 
@@ -115,7 +114,9 @@ std::vector<std::string> unexplained_terms(const Library& library, const Lesson&
             if (id == lesson.id) break;
             if (const Lesson* earlier = library.find(id)) vocabulary.read(*earlier);
         }
-        if (contains(module.lessons, lesson.id) || contains(module.further, lesson.id)) break;
+        if (std::ranges::contains(module.lessons, lesson.id) ||
+            std::ranges::contains(module.further, lesson.id))
+            break;
     }
     return vocabulary.read(lesson);
 }

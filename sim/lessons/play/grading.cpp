@@ -6,7 +6,9 @@
 #include "sim/platform/crew.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <tuple>
 
@@ -46,20 +48,42 @@ std::uint64_t variant_done(const Lesson& lab, std::string_view student, const Mo
     return moves.had_cases || lab.is_own ? number : without_case(lab, number);
 }
 
-/// One student's record of one question.
-struct Choice {
+/// One student's record of one question or challenge.
+struct Claim {
     std::size_t mark;
     std::size_t step;
     StepRecord* record;
+    bool is_challenge = false;
 };
 
-/// For each choice: `1` if it is right, `0` if it is wrong, and `-` if the screen does not take it.
-std::string results_of(const Lesson& lesson, const std::vector<Choice>& choices) {
+const Try* challenge_at(const Lesson& lesson, std::size_t step) {
+    return step < lesson.steps.size() ? std::get_if<Try>(&lesson.steps[step].what) : nullptr;
+}
+
+bool reaches_goal(const Lesson& lesson, const Try& challenge, const StepRecord& record) {
+    if (!challenge.impossible.empty()) return record.said_impossible;
+    const auto attempt = replay(lesson, challenge, record.moves, [](double) { return true; });
+    return attempt && attempt->judged.reached;
+}
+
+/// For each claim: `1` if it is right, `0` if it is wrong, and `-` if the screen does not take it.
+std::string results_of(const Lesson& lesson, const std::vector<Claim>& claims) {
     const auto prepared = prepare(lesson);
-    std::string results(choices.size(), '-');
-    for (std::size_t i = 0; prepared && i < choices.size(); ++i) {
-        const auto& [mark, step, record] = choices[i];
+    std::string results(claims.size(), '-');
+    // Many students make the same moves.
+    std::map<std::tuple<std::size_t, Moves, bool>, bool> replayed;
+    for (std::size_t i = 0; prepared && i < claims.size(); ++i) {
+        const auto& [mark, step, record, is_challenge] = claims[i];
         if (step >= lesson.steps.size()) continue;
+        if (is_challenge) {
+            const Try* challenge = challenge_at(lesson, step);
+            const auto [known, is_new] =
+                replayed.try_emplace({step, record->moves, record->said_impossible}, false);
+            if (is_new && challenge != nullptr)
+                known->second = reaches_goal(lesson, *challenge, *record);
+            results[i] = known->second ? '1' : '0';
+            continue;
+        }
         LessonPlayer player(*prepared);
         player.stand_at(step);
         if (player.answer(record->chosen) || (record->number && player.number(*record->number)) ||
@@ -69,28 +93,74 @@ std::string results_of(const Lesson& lesson, const std::vector<Choice>& choices)
     return results;
 }
 
+/// Earlier releases counted a lesson that the teacher does not have as the file states it, and
+/// their files keep those marks. But a result without a choice or an attempt is none that they
+/// wrote.
+void drop_unknown_lessons(Mark& mark, const Library& library) {
+    std::vector<std::string> dropped, kept;
+    for (auto& [id, done] : mark.answers.lessons) {
+        if (id.contains('@') || library.find(id) != nullptr) continue;
+        std::size_t plausible = 0;
+        for (StepRecord& record : done.steps) {
+            if (answer_text(record).empty()) record.right.reset();
+            record.reached &= record.lacks_moves || record.said_impossible;
+            plausible += record.right || record.reached ? 1 : 0;
+        }
+        const bool is_kept =
+            mark.answers.format == 1 && std::ranges::any_of(done.steps, &StepRecord::told);
+        (is_kept ? kept : dropped).push_back(id);
+        mark.unchecked += is_kept ? plausible : 0;
+    }
+    for (const std::string& id : dropped) mark.answers.lessons.erase(id);
+    if (!kept.empty())
+        mark.add_problem(fmt::format("give --course to check: {}", fmt::join(kept, ", ")));
+    if (!dropped.empty())
+        mark.add_problem(fmt::format("lessons that do not count, because --course lacks them: {}",
+                                     fmt::join(dropped, ", ")));
+}
+
+/// What can be checked, by lesson.
+std::map<std::string, std::vector<Claim>> claims_in(std::vector<Mark>& marks,
+                                                    const Library& library) {
+    std::map<std::string, std::vector<Claim>> claims;
+    for (std::size_t mark = 0; mark < marks.size(); ++mark) {
+        drop_unknown_lessons(marks[mark], library);
+        for (auto& [id, done] : marks[mark].answers.lessons) {
+            const Lesson* lesson = id.contains('@') ? nullptr : library.find(id);
+            if (lesson == nullptr) continue;
+            // An earlier release may have had its challenges at other steps.
+            auto challenges = std::ranges::count_if(lesson->steps, [](const Step& step) {
+                return std::holds_alternative<Try>(step.what);
+            });
+            for (std::size_t step = 0; step < done.steps.size(); ++step) {
+                StepRecord& record = done.steps[step];
+                if (record.right || !answer_text(record).empty())
+                    claims[id].push_back({mark, step, &record});
+                if (record.reached && record.lacks_moves && challenges-- > 0)
+                    ++marks[mark].unchecked;
+                else if (record.reached)
+                    claims[id].push_back({mark, step, &record, true});
+            }
+        }
+    }
+    return claims;
+}
+
 }  // namespace
 
 bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnProgress& go_on) {
-    std::map<std::string, std::vector<Choice>> by_lesson;
-    // Without their lesson, they count as the file says, as they did in releases that checked none.
-    std::vector<std::size_t> unchecked(marks.size());
-    for (std::size_t mark = 0; mark < marks.size(); ++mark)
-        for (auto& [id, done] : marks[mark].answers.lessons)
-            for (std::size_t step = 0; step < done.steps.size() && !id.contains('@'); ++step)
-                if (StepRecord& record = done.steps[step];
-                    record.right || !answer_text(record).empty()) {
-                    if (library.find(id) == nullptr)
-                        ++unchecked[mark];
-                    else
-                        by_lesson[id].push_back({mark, step, &record});
-                }
+    const auto by_lesson = claims_in(marks, library);
     const std::vector work(by_lesson.begin(), by_lesson.end());
-    std::vector<std::size_t> unconfirmed(marks.size());
-    const auto use = [&](const std::vector<Choice>& choices, const std::string& results) {
-        for (std::size_t i = 0; i < choices.size(); ++i) {
-            const auto& [mark, step, record] = choices[i];
+    std::vector<std::size_t> unconfirmed(marks.size()), unreached(marks.size());
+    const auto use = [&](const std::vector<Claim>& claims, const std::string& results) {
+        for (std::size_t i = 0; i < claims.size(); ++i) {
+            const auto& [mark, step, record, is_challenge] = claims[i];
             const char result = i < results.size() ? results[i] : '-';
+            if (is_challenge) {
+                record->reached = result == '1';
+                unreached[mark] += record->reached ? 0 : 1;
+                continue;
+            }
             if (record->right.value_or(false) && result != '1') ++unconfirmed[mark];
             // The student saw it marked wrong, even if the lesson has changed since.
             const bool is_right = result == '1' && record->right.value_or(true);
@@ -114,13 +184,12 @@ bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnPro
         });
     for (std::size_t i = 0; i < marks.size(); ++i) {
         marks[i].count();
-        if (unconfirmed[i] > 0)
-            marks[i].add_problem(fmt::format(
-                "answers that the file calls right, but your lessons do not: {}", unconfirmed[i]));
-        if (unchecked[i] > 0)
-            marks[i].add_problem(fmt::format(
-                "answers that count unchecked, because --course does not have their lesson: {}",
-                unchecked[i]));
+        for (const auto& [what, count] :
+             {std::pair("answers that the file calls right, but your lessons do not",
+                        unconfirmed[i]),
+              std::pair("challenges that the file calls solved, but its actions do not solve",
+                        unreached[i])})
+            if (count > 0) marks[i].add_problem(fmt::format("{}: {}", what, count));
     }
     return finished == work.size();
 }

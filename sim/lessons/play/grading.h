@@ -10,8 +10,8 @@ namespace brokerscope::sim::lesson {
 bool grade_labs(std::vector<Mark>& marks, const std::vector<const Lesson*>& labs,
                 const Glossary& glossary, std::string_view language, const OnProgress& go_on);
 
-/// Replaces what `Mark::answers` claims about each question with the result of its choice, and
-/// counts again. False: it was interrupted.
+/// Replaces what `Mark::answers` claims about each question and challenge with the result of its
+/// choice or its moves, and counts again. False: it was interrupted.
 bool grade_quizzes(std::vector<Mark>& marks, const Library& library, const OnProgress& go_on);
 
 }  // namespace brokerscope::sim::lesson

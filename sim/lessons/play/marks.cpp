@@ -62,8 +62,11 @@ std::string marks_table(const std::vector<Mark>& marks, std::string_view languag
         const std::string right = say("{} of {}", mark.right, mark.questions);
         table += say("{}  {:>7}  {:<9}  {:>5}  {:>10}  {:>8}", padded(mark.name), mark.finished,
                      right, mark.hints, mark.reached, mark.revealed);
-        table += fmt::format("  {}{}\n", say("{} of {}", mark.labs_passed(), mark.labs.size()),
-                             mark.problem.empty() ? "" : "  " + core::printable(mark.problem));
+        table += "  " + say("{} of {}", mark.labs_passed(), mark.labs.size());
+        if (mark.unchecked > 0)
+            table += say("  results of an earlier release that could not be checked: {}",
+                         mark.unchecked);
+        table += (mark.problem.empty() ? "" : "  " + core::printable(mark.problem)) + '\n';
     }
     return table;
 }
@@ -78,7 +81,7 @@ std::string marks_csv(const std::vector<Mark>& marks) {
         "name,finished,answered,right,hints,challenges,revealed,labs,student,problem";
     if (!marks.empty())
         for (const LabMark& lab : marks.front().labs) table += "," + field(lab.id);
-    table += ",questions";
+    table += ",questions,unchecked";
     for (const Mark& mark : marks) {
         table += "\n" + field(mark.name);
         // Empty cells, because a zero would look like a grade.
@@ -88,7 +91,7 @@ std::string marks_csv(const std::vector<Mark>& marks) {
         table += fmt::format(",{},{}", field(mark.student), field(mark.problem));
         for (const LabMark& lab : mark.labs)
             table += !mark.is_graded ? "," : lab.has_passed ? ",1" : ",0";
-        table += mark.is_graded ? fmt::format(",{}", mark.questions) : ",";
+        table += mark.is_graded ? fmt::format(",{},{}", mark.questions, mark.unchecked) : ",,";
     }
     return table + "\n";
 }
@@ -111,7 +114,8 @@ std::string marks_json(const std::vector<Mark>& marks) {
                         {"graded", mark.is_graded},
                         {"problem", mark.problem},
                         {"questions", mark.questions},
-                        {"missing", mark.is_missing}});
+                        {"missing", mark.is_missing},
+                        {"unchecked", mark.unchecked}});
     }
     return document_text(json);
 }

@@ -32,6 +32,8 @@ struct Mark {
     Progress answers = {};
     std::size_t questions = 0;  ///< that were assigned
     bool is_missing = false;    ///< the roster has the student, and no file does
+    /// Answers and challenges of an earlier release that count although they cannot be checked.
+    std::size_t unchecked = 0;
 
     void add_problem(std::string_view text);
     /// Sets the counts from `answers`.

@@ -28,6 +28,7 @@ public:
             line = {verbatim(say_("You chose {}.", name_of(screen_.pointed, cursor)))};
         if (screen_.phase == Phase::told) line = judged_answer(cursor);
         std::vector<Line> lines;
+        if (!screen_.earlier.empty()) line.push_back(verbatim(screen_.earlier));
         if (!line.empty()) lines.push_back(std::move(line));
         if (screen_.judged && is_full_of_settings()) add_attempt(lines, *screen_.judged);
         for (const Runs* runs : {&screen_.reveal, &screen_.debrief})

@@ -1,5 +1,4 @@
 #include "sim/lessons/play/player.h"
-#include "sim/lessons/model/contains.h"
 #include "sim/screen/actions/acts.h"
 
 #include <algorithm>
@@ -167,7 +166,7 @@ bool LessonPlayer::judge_answer() const {
         case QuestionKind::choice:
         case QuestionKind::several:
             for (std::size_t i = 0; i < prepared.right.size(); ++i)
-                if (prepared.right[i] != contains(record.chosen, i)) return false;
+                if (prepared.right[i] != std::ranges::contains(record.chosen, i)) return false;
             return true;
         case QuestionKind::number: {
             if (!record.number || !prepared.number) return false;
@@ -175,8 +174,9 @@ bool LessonPlayer::judge_answer() const {
             return off <= question.within && -off <= question.within;
         }
         case QuestionKind::point:
-            return contains(prepared.points, record.pointed) ||
-                   contains(prepared.points, node_under(record.pointed)) || is_held(record.pointed);
+            return std::ranges::contains(prepared.points, record.pointed) ||
+                   std::ranges::contains(prepared.points, node_under(record.pointed)) ||
+                   is_held(record.pointed);
     }
     UNREACHABLE("a kind that is none");
 }
@@ -242,6 +242,14 @@ void LessonPlayer::set_out() {
         tell();
 }
 
+bool LessonPlayer::has_open_question() const {
+    const auto is_settled = [&](const std::vector<StepRecord>& records) {
+        return step_ < records.size() && (records[step_].right || records[step_].revealed);
+    };
+    return phase_ == Phase::asking && !lesson().lab && !is_settled(records_) &&
+           !is_settled(earlier_);
+}
+
 bool LessonPlayer::hint() {
     if (now() == nullptr || (phase_ != Phase::asking && phase_ != Phase::trying)) return false;
     if (records_[step_].hints >= lesson().steps[step_].hints.size()) return false;
@@ -267,10 +275,8 @@ void LessonPlayer::student_acted(std::shared_ptr<const Recording> branch, bool s
         StepRecord& record = records_[step_];
         if (!shown) ++record.attempts;
         record.revealed |= shown && !record.reached;
-        if (lesson().lab && !record.reached) {
-            record.moves = moves_in(*yours_, sets_);
-            record.reached = judged_->reached;
-        }
+        if (!record.reached && (lesson().lab || !shown)) record.moves = moves_in(*yours_, sets_);
+        record.reached |= lesson().lab && judged_->reached;
         return;
     }
     // With a harmless action, the branch shows the answer.

@@ -28,6 +28,9 @@
 
 namespace brokerscope::sim::lesson {
 
+inline constexpr Translatable reveals_the_answer =
+    msg("This shows the answer to the open question, which then no longer counts.");
+
 enum class Phase : std::uint8_t { asking, going, told, trying, finished };
 
 /// Where the world is to be.
@@ -107,6 +110,7 @@ struct Screen {
     bool can_go_back = false;
     stage::Options staging;
     bool is_lab = false;
+    std::string earlier;  ///< what is stored of this step from another sitting, and counts
 };
 
 /// What the person did in a step: for the file of progress.
@@ -121,7 +125,9 @@ struct StepRecord {
     bool reached = false;
     bool said_impossible = false;
     bool revealed = false;  ///< its answer or solution was shown before the student gave one
-    Moves moves = {};       ///< in a lab: of the first attempt that succeeded, or else of the last
+    Moves moves = {};       ///< of the first attempt that succeeded, or else of the last
+    /// It was reached in release 0.4.0 or earlier, which kept the moves only in labs.
+    bool lacks_moves = false;
 };
 
 class LessonPlayer {
@@ -191,6 +197,10 @@ public:
     /// The person says that the challenge cannot be met, and `explore` has shown it or not.
     void said_impossible(const Exploration& exploration);
 
+    /// What was stored when the lesson was opened. It is shown, and the steps are asked again.
+    void recall(std::vector<StepRecord> earlier) { earlier_ = std::move(earlier); }
+    /// Whether the student would give up an answer that still counts by seeing the whole run.
+    bool has_open_question() const;
     const std::vector<StepRecord>& records() const { return records_; }
     bool finished() const { return phase_ == Phase::finished; }
 
@@ -218,6 +228,7 @@ private:
     Phase phase_ = Phase::told;
     bool jump_ = true;
     std::vector<StepRecord> records_;
+    std::vector<StepRecord> earlier_;
     std::shared_ptr<const Recording> yours_;
     std::optional<Stop> stop_in_yours_;
     std::vector<std::string> sets_;

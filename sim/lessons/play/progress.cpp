@@ -1,6 +1,8 @@
 #include "sim/lessons/play/progress.h"
 
+#include "sim/language/speech.h"
 #include "sim/lessons/model/lab.h"
+#include "sim/lessons/play/marks.h"
 #include "sim/lessons/play/progress_json.h"
 
 #include <fmt/format.h>
@@ -32,6 +34,7 @@ Json write(const StepRecord& record) {
     if (record.reached) json["reached"] = true;
     if (record.said_impossible) json["said_impossible"] = true;
     if (record.revealed) json["revealed"] = true;
+    if (record.lacks_moves) json["lacks_moves"] = true;
     if (!record.moves.actions.empty()) json["actions"] = record.moves.actions;
     if (!record.moves.settings.empty()) json["settings"] = record.moves.settings;
     if (!record.moves.empty() && record.moves.had_cases) json["cases"] = true;
@@ -64,6 +67,7 @@ StepRecord read(const Json& json) {
     record.reached = flag(json, "reached");
     record.said_impossible = flag(json, "said_impossible");
     record.revealed = flag(json, "revealed");
+    record.lacks_moves = flag(json, "lacks_moves");
     for (const auto& [key, into] : {std::pair("actions", &record.moves.actions),
                                     std::pair("settings", &record.moves.settings)})
         for (const Json& one : json.value(key, Json::array()))
@@ -73,9 +77,9 @@ StepRecord read(const Json& json) {
 }
 
 /// All that `write` may say of a step.
-constexpr std::array<std::string_view, 13> step_keys{
+constexpr std::array<std::string_view, 14> step_keys{
     "told",    "chosen",          "number",   "pointed", "right",    "hints", "attempts",
-    "reached", "said_impossible", "revealed", "actions", "settings", "cases"};
+    "reached", "said_impossible", "revealed", "actions", "settings", "cases", "lacks_moves"};
 
 /// Adds what `from` holds under keys that `into` does not have.
 void keep_others(Json& into, const Json& from) {
@@ -105,6 +109,35 @@ bool Progress::finished(std::string_view lesson) const {
     auto at = lessons.find(lesson);
     if (at == lessons.end()) at = lessons.find(lab_key(lesson, student));
     return at != lessons.end() && at->second.finished;
+}
+
+bool Progress::has_failed(std::string_view lab) const {
+    const auto at = lessons.find(lab_key(lab, student));
+    return at != lessons.end() && !at->second.steps.empty() &&
+           at->second.steps.back().right == false;
+}
+
+std::size_t Progress::step_reached(std::string_view lesson) const {
+    const auto at = lessons.find(lesson);
+    return at == lessons.end() || at->second.finished ? 0 : at->second.step;
+}
+
+std::vector<StepRecord> Progress::records_of(const Lesson& lesson) const {
+    const auto at = lessons.find(lesson.lab ? lab_key(lesson.id, lesson.lab->student) : lesson.id);
+    return at == lessons.end() ? std::vector<StepRecord>{} : at->second.steps;
+}
+
+std::string Progress::summary(std::string_view language) const {
+    if (lessons.empty()) return {};
+    Mark mark{.answers = *this};
+    mark.count();
+    const auto labs = std::ranges::count_if(lessons, [&](const auto& one) {
+        const std::string lab = one.first.substr(0, one.first.find('@'));
+        return one.first == lab_key(lab, student) && one.second.finished && !has_failed(lab);
+    });
+    return Speech(language)(
+        msg("So far: {} of {} answers right. Challenges solved: {}. Labs passed: {}."), mark.right,
+        mark.answered, mark.reached, labs);
 }
 
 void Progress::note(const LessonPlayer& player) {
@@ -168,6 +201,7 @@ std::expected<Progress, std::string> Progress::from_json(std::string_view text) 
         return std::unexpected("not a progress file");
     Progress progress;
     progress.file = text;
+    progress.format = count(json, "version");
     for (const auto& [key, field] : text_fields)
         if (const auto at = json.find(key); at != json.end() && at->is_string())
             progress.*field = at->get<std::string>();
@@ -181,6 +215,9 @@ std::expected<Progress, std::string> Progress::from_json(std::string_view text) 
         if (const auto steps = entry.find("steps"); steps != entry.end() && steps->is_array())
             for (const Json& step : *steps)
                 if (step.is_object()) lesson.steps.push_back(read(step));
+        for (StepRecord& record : lesson.steps)
+            record.lacks_moves |= progress.format == 1 && record.reached && record.attempts > 0 &&
+                                  record.moves.empty();
     }
     return progress;
 }

@@ -28,8 +28,16 @@ struct Progress {
     std::string file;          ///< as it was read: `to_json` keeps what it holds beyond all this
     std::string student = {};  ///< the ID that selects the variants of labs
     std::string track = {};    ///< the one that the student follows
+    std::size_t format = 0;    ///< of `file`
 
     bool finished(std::string_view lesson) const;
+    /// A lab whose only answer was wrong. It is finished, and earns nothing.
+    bool has_failed(std::string_view lab) const;
+    /// Where an unfinished lesson continues, from 0.
+    std::size_t step_reached(std::string_view lesson) const;
+    std::vector<StepRecord> records_of(const Lesson& lesson) const;
+    /// The marks so far, in a sentence. Empty if nothing is stored.
+    std::string summary(std::string_view language) const;
     /// Adds what the player knows. A question counts at first sight, so that is never replaced.
     void note(const LessonPlayer& player);
 

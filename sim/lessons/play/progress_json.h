@@ -8,7 +8,7 @@
 
 namespace brokerscope::sim::lesson {
 
-/// Version 1 has the actions of a lab by time and message number.
+/// Version 1 has the actions of a lab by time and message number, and none of other challenges.
 inline constexpr std::size_t progress_format_version = 2;
 
 /// The result `is_discarded()` if `text` is not JSON, or is nested so deeply that copying it could

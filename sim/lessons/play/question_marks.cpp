@@ -1,6 +1,5 @@
 // The marks of a class for each question. See marks.h.
 #include "core/base/printable.h"
-#include "sim/lessons/model/contains.h"
 #include "sim/lessons/play/marks.h"
 #include "sim/lessons/play/progress_json.h"
 #include "sim/tell/report/csv_field.h"
@@ -50,7 +49,7 @@ std::vector<QuestionMarks> by_question(const std::vector<Mark>& marks, const Lib
                 std::string answer;
                 if (question != nullptr) row.question = words(question->text);
                 for (std::size_t k = 0; question != nullptr && k < question->answers.size(); ++k)
-                    if (contains(record.chosen, k))
+                    if (std::ranges::contains(record.chosen, k))
                         answer += (answer.empty() ? "" : " + ") + words(question->answers[k].text);
                 if (record.right)
                     count_answer(row, *record.right, answer.empty() ? answer_text(record) : answer);

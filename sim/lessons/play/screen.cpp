@@ -2,7 +2,6 @@
 
 #include "sim/language/speech.h"
 #include "sim/lessons/model/challenge_words.h"
-#include "sim/lessons/model/contains.h"
 #include "sim/lessons/model/figure_value.h"
 #include "sim/lessons/model/find_stop.h"
 #include "sim/lessons/play/player.h"
@@ -32,7 +31,7 @@ scene::FigureChart table_of(const PreparedStep& step, std::string_view language)
         table.bars.push_back(
             {fmt::format("{}: {}, {} → {}", row.line, row.name, row.first, row.second),
              factor_text(more, less), more * 1000 / less});
-        if (!contains(measures, figure.name)) measures.push_back(figure.name);
+        if (!std::ranges::contains(measures, figure.name)) measures.push_back(figure.name);
         table.bars.back().series =
             static_cast<std::size_t>(std::ranges::find(measures, figure.name) - measures.begin());
         table.bars.back().is_new = figure.line == step.figures.front().line;
@@ -136,13 +135,27 @@ void LessonPlayer::fill_chart(Screen& screen, std::string_view language) const {
     for (std::size_t i = 0; i < drawn.bars.size(); ++i) {
         const auto had_it = [&](const Step& step) {
             return step.chart && step.chart->figure == chart->figure &&
-                   contains(step.chart->of, drawn.bars[i].variant);
+                   std::ranges::contains(step.chart->of, drawn.bars[i].variant);
         };
         if (std::ranges::none_of(std::span(lesson().steps).first(step_), had_it))
             screen.chart.bars[i] = {
                 .name = screen.chart.bars[i].name, .value = "?", .is_open = true};
     }
 }
+
+namespace {
+
+std::string earlier_text(const StepRecord& record, const Speech& say) {
+    if (record.right)
+        return *record.right ? say("Only your first answer counts, and it was right.")
+                             : say("Only your first answer counts, and it was wrong.");
+    if (record.reached) return say("You have solved this before, and that counts.");
+    if (record.revealed)
+        return say("You have seen the answer before, so this step does not count.");
+    return record.attempts > 0 ? say("Earlier attempts: {}.", record.attempts) : "";
+}
+
+}  // namespace
 
 Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
                             std::string_view language) const {
@@ -165,6 +178,7 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
         fill_end(screen, cursor, glossary, language);
         return screen;
     }
+    if (step_ < earlier_.size()) screen.earlier = earlier_text(earlier_[step_], Speech(language));
     const Step& step = lesson().steps[step_];
     screen.yours = yours_ != nullptr && challenge() == nullptr;
     screen.stop_missing = screen.yours && step.until && !stop_in_yours_;
@@ -207,7 +221,7 @@ void LessonPlayer::fill_question(Screen& screen, const Cursor& cursor, const Glo
     screen.kind = question->kind;
     for (std::size_t i = 0; i < question->answers.size(); ++i) {
         AnswerRow row{.text = as_asked(question->answers[i].text)};
-        row.chosen = contains(record.chosen, i);
+        row.chosen = std::ranges::contains(record.chosen, i);
         row.right = told && now()->right[i];
         if (told && row.chosen && !row.right) row.why = runs(question->answers[i].why);
         screen.answers.push_back(std::move(row));

@@ -5,8 +5,7 @@
 //
 // A stop word gives no term, a synonym gives the name of its group, and other ideographs give
 // overlapping pairs. A lesson scores rarity × field weight for each term of the question, and a
-// bonus for each of its phrases that the question contains in full. All numbers are integers, so
-// sim/picture/export/page/search.js, which gets this structure as JSON, ranks exactly the same.
+// bonus for each of its phrases that the question contains in full.
 
 #include "sim/lessons/model/load.h"
 #include "sim/lessons/model/search_words.h"

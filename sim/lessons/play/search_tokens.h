@@ -1,5 +1,5 @@
 #pragma once
-// Splits text for the lesson search. sim/picture/export/page/search.js does the same in a browser.
+// Splits text for the lesson search.
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,7 @@
 #include "sim/lessons/play/staging.h"
 
-#include "sim/lessons/model/contains.h"
+#include <algorithm>
+
 #include "sim/screen/actions/aim.h"
 
 namespace brokerscope::sim::lesson {
@@ -9,7 +10,7 @@ stage::Options staging_of(const Lesson& lesson, std::size_t step, bool is_asking
     stage::Options options;
     // Whoever asks for the logs alone wants their offsets.
     if (const auto& views = lesson.views_at(step);
-        contains(views, "logs") && !contains(views, "stage"))
+        std::ranges::contains(views, "logs") && !std::ranges::contains(views, "stage"))
         options.shown = {stage::Layer::watermarks, stage::Layer::positions};
     const Layering& layering = lesson.layering_at(step);
     for (const bool is_on : {true, false})
@@ -40,7 +41,8 @@ stage::Options staging_of(const Lesson& lesson, std::size_t step, bool is_asking
 const SettingChoice* order_of_lines(const Try& challenge) {
     const auto found = std::ranges::find_if(challenge.settings, [](const SettingChoice& one) {
         return one.path.ends_with(".process.commit") && one.values.size() == 2 &&
-               contains(one.values, "before") && contains(one.values, "after");
+               std::ranges::contains(one.values, "before") &&
+               std::ranges::contains(one.values, "after");
     });
     return found == challenge.settings.end() ? nullptr : &*found;
 }

@@ -1,8 +1,9 @@
 #include "sim/lessons/play/steering.h"
 
+#include <algorithm>
+
 #include "core/base/printable.h"
 #include "sim/language/speech.h"
-#include "sim/lessons/model/contains.h"
 #include "sim/lessons/play/setting_names.h"
 #include "sim/lessons/play/solution.h"
 #include "sim/scenario/write/differences.h"
@@ -127,7 +128,8 @@ scenario::Text refusal_of(const LessonPlayer& player, const Playhead& playhead,
                           std::string_view act, std::string_view entity) {
     const Try* challenge = player.challenge();
     if (challenge == nullptr || player.phase() != Phase::trying) return {};
-    if (!contains(challenge->allowed, act)) return translations("Not allowed in this challenge.");
+    if (!std::ranges::contains(challenge->allowed, act))
+        return translations("Not allowed in this challenge.");
     if (!may_strike(*challenge, entity, playhead.view())) {
         const std::string there = fmt::format("{}", fmt::join(challenge->on, ", "));
         return translations("This challenge allows actions only on {}.", there);

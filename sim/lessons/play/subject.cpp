@@ -1,7 +1,5 @@
 #include "sim/lessons/play/subject.h"
 
-#include "sim/lessons/model/contains.h"
-
 #include <algorithm>
 
 namespace brokerscope::sim::lesson {
@@ -33,7 +31,8 @@ bool tells_the_answer(const Question& question, const PreparedStep& prepared,
         return std::ranges::any_of(prepared.points, [&](const std::string& right) {
             // A partition's frame is drawn around its leader.
             const auto is_partition = [](const auto& id) { return id.starts_with("partition:"); };
-            return contains(framed, right) || contains(nodes, node_of(right)) ||
+            return std::ranges::contains(framed, right) ||
+                   std::ranges::contains(nodes, node_of(right)) ||
                    (right.starts_with("node:") && std::ranges::any_of(framed, is_partition));
         });
     bool of_right = false;

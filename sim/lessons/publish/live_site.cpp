@@ -1,6 +1,7 @@
 #include "sim/lessons/publish/live_site.h"
 
 #include "core/record/compression.h"
+#include "sim/judge/trace/files/output_kind.h"
 #include "sim/judge/trace/files/whole_file.h"
 #include "sim/language/catalog.h"
 #include "sim/lessons/model/tracks.h"
@@ -127,14 +128,36 @@ void prepare_offline_copy(std::map<std::string, std::string>& files) {
     files["offline.js"] += fmt::format("// site {:08x}\n", checksum);
 }
 
+/// Scripts and styles have no signature. They are ours in a folder that has the engine.
+std::string find_foreign_file(const std::map<std::string, std::string>& files,
+                              const std::filesystem::path& folder) {
+    std::error_code ignored;
+    const bool has_app = std::filesystem::exists(folder / "engine.bin", ignored);
+    for (const auto& [name, bytes] : files) {
+        const std::string path = (folder / name).generic_string();
+        if (name.ends_with(".html")) {
+            if (std::string why = why_not_replaceable(path, OutputKind::html); !why.empty())
+                return why;
+        } else if (!has_app && std::filesystem::exists(path, ignored) &&
+                   read_file_to_update(path) != bytes) {
+            return path + " exists, and is not part of a Brokerscope site. Choose another folder.";
+        }
+    }
+    return {};
+}
+
 }  // namespace
 
-std::string web_app_folder() {
+std::expected<std::string, std::string> web_app_folder() {
     const auto holds_app = [](const std::filesystem::path& folder) {
         std::error_code error;
         return !folder.empty() && std::filesystem::exists(folder / "engine.bin", error);
     };
-    if (const char* named = std::getenv("BROKERSCOPE_WEB")) return holds_app(named) ? named : "";
+    if (const char* named = std::getenv("BROKERSCOPE_WEB"); named != nullptr && *named != '\0') {
+        if (holds_app(named)) return named;
+        return std::unexpected(fmt::format(
+            "BROKERSCOPE_WEB={}: this folder has no engine.bin, so it is not the web app", named));
+    }
     const auto prefix = std::filesystem::path(program_folder()).parent_path();
     for (const auto& folder : {prefix / "share/brokerscope/web", prefix.parent_path() / "web/app"})
         if (holds_app(folder)) return folder.generic_string();
@@ -159,6 +182,9 @@ std::map<std::string, std::string> live_site_files(const Library& library, const
 Site write_live_site(const Library& library, const std::string& app, const std::string& folder) {
     Site site;
     std::map<std::string, std::string> files = live_site_files(library, app, site);
+    if (const std::string why = find_foreign_file(files, folder); !why.empty())
+        site.errors.push_back(why);
+    if (!site.errors.empty()) return site;
     std::error_code error;
     std::filesystem::create_directories(folder, error);
     if (error)

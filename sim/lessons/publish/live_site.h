@@ -8,14 +8,16 @@
 
 #include "sim/lessons/publish/site.h"
 
+#include <expected>
 #include <map>
 #include <string>
 
 namespace brokerscope::sim::lesson {
 
 /// The folder of the web app: `BROKERSCOPE_WEB` if it is set, else the one installed with the
-/// program, else `build/web/app` for a program in `build/PRESET/bin`. Empty if it holds no app.
-std::string web_app_folder();
+/// program, else `build/web/app` for a program in `build/PRESET/bin`. Empty if there is no app. It
+/// is an error if the variable names a folder without one.
+std::expected<std::string, std::string> web_app_folder();
 
 /// Writes the app in `app` with the library's course into `folder`, which is created if needed.
 Site write_live_site(const Library& library, const std::string& app, const std::string& folder);

@@ -1,8 +1,8 @@
 #include "sim/lessons/publish/page.h"
 
 #include "sim/language/catalog.h"
-#include "sim/lessons/model/contains.h"
 
+#include <algorithm>
 #include <set>
 
 namespace brokerscope::sim::lesson {
@@ -31,7 +31,7 @@ public:
             page.notes = runs(lesson.notes, cursor);
         });
         for (const Term& term : glossary_.terms)
-            if (contains(lesson.terms, term.id) || linked_.contains(term.id))
+            if (std::ranges::contains(lesson.terms, term.id) || linked_.contains(term.id))
                 page.terms.push_back(term);
         return page;
     }
@@ -53,8 +53,7 @@ private:
                       .beside = prepared.beside,
                       .begin = prepared.begin,
                       .stop = prepared.stop.value_or(prepared.begin),
-                      .stop_beside = prepared.stop_beside.value_or(Stop{}),
-                      .pace = step.pace};
+                      .stop_beside = prepared.stop_beside.value_or(Stop{})};
         page.variant = title_of(prepared_, prepared_.variants[prepared.run], language_);
         if (prepared.beside)
             page.variant_beside =

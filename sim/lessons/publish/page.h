@@ -1,6 +1,6 @@
 #pragma once
-// A lesson written out in one language, every text and outcome: for a handout and for the page that
-// plays a lesson in a browser. It holds answers; who shows it keeps them back.
+// A lesson written out in one language, every text and outcome: for an outline, a handout and
+// a web page. It holds answers; who shows it keeps them back.
 
 #include "sim/lessons/play/player.h"
 
@@ -36,7 +36,6 @@ struct PageStep {
     std::optional<std::size_t> beside;
     Stop begin, stop, stop_beside;
     std::vector<std::string> focus;  ///< ids of entities, at the stop
-    Pace pace = Pace::normal;
 };
 
 struct LessonPage {

@@ -9,7 +9,6 @@
 
 namespace brokerscope::sim::lesson {
 
-/// The script of a recorded page has its own texts, in these languages only.
 inline constexpr std::array<std::string_view, 2> page_languages = {"en", "zh"};
 
 inline std::string home_of(std::string_view language) {

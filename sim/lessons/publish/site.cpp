@@ -1,12 +1,12 @@
 #include "sim/lessons/publish/site.h"
 
+#include "sim/judge/trace/files/output_kind.h"
 #include "sim/judge/trace/files/whole_file.h"
-#include "sim/lessons/publish/html_page.h"
+#include "sim/language/speech.h"
 #include "sim/lessons/publish/page_names.h"
-#include "sim/lessons/publish/search_json.h"
+#include "sim/lessons/publish/written_lesson.h"
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
@@ -15,8 +15,6 @@
 namespace brokerscope::sim::lesson {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 std::string_view other_than(std::string_view language) { return language == "zh" ? "en" : "zh"; }
 
@@ -34,6 +32,11 @@ public:
     }
 
     Site write() {
+        for (const std::string_view language : page_languages) {
+            check_replaceable(home_of(language));
+            for (const Lesson* one : lessons_) check_replaceable(page_name(one->id, language));
+        }
+        if (!site_.errors.empty()) return std::move(site_);
         std::error_code error;
         std::filesystem::create_directories(folder_, error);
         if (error) {
@@ -49,11 +52,17 @@ public:
         // Keep the old home pages: new ones would link to pages that were not written.
         if (!site_.errors.empty()) return std::move(site_);
         for (const std::string_view language : page_languages)
-            put(home_of(language), course_to_html(title(language), language, course(language)));
+            put(home_of(language), home_page(language));
         return std::move(site_);
     }
 
 private:
+    void check_replaceable(const std::string& name) {
+        const std::string why = why_not_replaceable(
+            (std::filesystem::path(folder_) / name).generic_string(), OutputKind::html);
+        if (!why.empty() && site_.errors.empty()) site_.errors.push_back(why);
+    }
+
     void put(const std::string& name, const std::string& page) {
         const std::string path = (std::filesystem::path(folder_) / name).generic_string();
         if (const auto written = write_whole_file(path, page); !written)
@@ -69,14 +78,16 @@ private:
         }
         const Lesson* next = library_.next(lesson.id);
         for (const std::string_view language : page_languages) {
-            PagePlace place{.id = lesson.id,
-                            .home = home_of(language),
-                            .other_language = page_name(lesson.id, other_than(language)),
-                            .next = next == nullptr ? "" : page_name(next->id, language),
-                            .next_title = next == nullptr ? "" : next->title.in(language)};
+            const std::string_view other = other_than(language);
+            std::vector<HtmlPage::Link> links{
+                {home_of(language), title(language)},
+                {page_name(lesson.id, other), std::string(name_of_language(other))}};
+            if (next != nullptr && std::ranges::contains(lessons_, next))
+                links.insert(links.begin(),
+                             {page_name(next->id, language),
+                              Speech(language)("Next: {}", next->title.in(language))});
             put(page_name(lesson.id, language),
-                html_of(**prepared, library_.glossary, language, scene::theme_named("light"),
-                        std::move(place)));
+                html_of(**prepared, library_.glossary, language, scene::light_theme(), links));
         }
         ++site_.lessons;
     }
@@ -85,32 +96,25 @@ private:
         return "Brokerscope: " + library_.course.title.in(language);
     }
 
-    std::string course(std::string_view language) const {
-        Json modules = Json::array();
+    std::string home_page(std::string_view language) const {
+        HtmlPage page(title(language), language, scene::light_theme());
+        page.heading(1, title(language));
+        page.links(
+            {{home_of(other_than(language)), std::string(name_of_language(other_than(language)))}});
         for (const Module& module : library_.course.modules) {
-            Json lessons = Json::array();
-            const auto add = [&](const std::vector<std::string>& ids, bool further) {
-                for (const std::string& id : ids)
+            std::vector<HtmlPage::Link> links;
+            for (const auto* ids : {&module.lessons, &module.further})
+                for (const std::string& id : *ids)
                     if (const Lesson* one = library_.find(id))
-                        lessons.push_back({{"id", id},
-                                           {"page", page_name(id, language)},
-                                           {"title", one->title.in(language)},
-                                           {"question", one->question.in(language)},
-                                           {"minutes", one->minutes},
-                                           {"further", further}});
-            };
-            add(module.lessons, false);
-            add(module.further, true);
-            modules.push_back({{"title", module.title.in(language)},
-                               {"question", module.question.in(language)},
-                               {"lessons", std::move(lessons)}});
+                        links.push_back(
+                            {page_name(id, language), one->title.in(language),
+                             one->question == one->title ? "" : one->question.in(language)});
+            if (links.empty()) continue;
+            page.heading(2, module.title.in(language));
+            page.paragraph(module.question.in(language));
+            page.links(links);
         }
-        return Json{{"title", title(language)},
-                    {"language", language},
-                    {"other", home_of(other_than(language))},
-                    {"modules", std::move(modules)},
-                    {"search", Json::parse(search_json(index_of(library_)))}}
-            .dump(-1, ' ', false, Json::error_handler_t::replace);
+        return page.text();
     }
 
     const Library& library_;

@@ -1,6 +1,7 @@
 #include "sim/picture/export/svg.h"
 
 #include "sim/picture/export/xml_text.h"
+#include "sim/picture/scene/drawing/text_metrics.h"
 
 #include <fmt/format.h>
 
@@ -29,10 +30,6 @@ std::string svg_number(double value) {
     return text == "-0" ? "0" : text;
 }
 
-std::string svg_colour(Colour colour) {
-    return fmt::format("#{:02x}{:02x}{:02x}", colour.red, colour.green, colour.blue);
-}
-
 std::string opacity(std::string_view attribute, Colour colour) {
     if (colour.alpha == 255) return "";
     return fmt::format(" {}=\"{}\"", attribute, svg_number(colour.alpha / 255.0));
@@ -43,7 +40,7 @@ public:
     Writer(const DrawList& list, const SvgOptions& options) : list_(list), options_(options) {}
 
     std::string write() {
-        if (options_.document) line("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
+        if (options_.embedded_as == 0) line("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
         const std::string width = svg_number(list_.size.width);
         const std::string height = svg_number(list_.size.height);
         line(
@@ -86,6 +83,12 @@ private:
         line("</defs>");
     }
 
+    std::string hatch_id(std::size_t index) const {
+        const int picture = options_.embedded_as;
+        return picture == 0 ? fmt::format("hatch{}", index)
+                            : fmt::format("hatch{}-{}", picture, index);
+    }
+
     void pattern(std::size_t index) {
         const auto& [hatch, colour] = hatches_[index];
         const std::string stroke =
@@ -100,9 +103,9 @@ private:
                 fmt::format("<path d=\"M-1 1l2 -2M0 7l7 -7M6 8l2 -2{}\" {} fill=\"none\"/>",
                             hatch == Hatch::crossed ? "M-1 6l2 2M0 0l7 7M6 -1l2 2" : "", stroke);
         line(
-            fmt::format("<pattern id=\"hatch{}\" width=\"7\" height=\"7\" "
+            fmt::format("<pattern id=\"{}\" width=\"7\" height=\"7\" "
                         "patternUnits=\"userSpaceOnUse\">{}</pattern>",
-                        index, marks));
+                        hatch_id(index), marks));
     }
 
     void items() {
@@ -179,7 +182,8 @@ private:
         }
         if (fill.colour.alpha > 0) line(fmt::format("<{}{}/>", form, plain));
         const auto found = std::ranges::find(hatches_, std::pair{fill.hatch, fill.hatch_colour});
-        line(fmt::format("<{} fill=\"url(#hatch{})\"{}/>", form, found - hatches_.begin(),
+        line(fmt::format("<{} fill=\"url(#{})\"{}/>", form,
+                         hatch_id(static_cast<std::size_t>(found - hatches_.begin())),
                          stroke(item.pen)));
     }
 
@@ -210,15 +214,18 @@ private:
             anchor = " text-anchor=\"end\"";
         }
         // The middle of capitals and figures lies about 0.36 of the size above the base line.
+        // The reader may lack the font that the layout was measured with.
+        const std::string length = svg_number(scene::text_width(item.text, style));
         line(fmt::format(
-            "<text x=\"{}\" y=\"{}\" font-size=\"{}\"{}{}{}{} fill=\"{}\"{} xml:space=\"preserve\">"
-            "{}</text>",
+            "<text x=\"{}\" y=\"{}\" font-size=\"{}\"{}{}{}{} fill=\"{}\"{} xml:space=\"preserve\" "
+            "textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\">{}</text>",
             svg_number(x), svg_number(rect.centre().y + 0.36 * style.size), svg_number(style.size),
             anchor, style.bold ? " font-weight=\"bold\"" : "",
             style.strike ? " text-decoration=\"line-through\"" : "",
             style.face == scene::Face::mono ? fmt::format(" font-family=\"{}\"", mono_faces)
                                             : std::string(),
-            svg_colour(style.colour), opacity("fill-opacity", style.colour), xml_text(item.text)));
+            svg_colour(style.colour), opacity("fill-opacity", style.colour), length,
+            xml_text(item.text)));
     }
 
     const DrawList& list_;
@@ -228,6 +235,10 @@ private:
 };
 
 }  // namespace
+
+std::string svg_colour(Colour colour) {
+    return fmt::format("#{:02x}{:02x}{:02x}", colour.red, colour.green, colour.blue);
+}
 
 std::string to_svg(const DrawList& list, const SvgOptions& options) {
     return Writer(list, options).write();

@@ -15,8 +15,12 @@ namespace brokerscope::sim {
 struct SvgOptions {
     std::string_view title;  ///< of the picture, for a screen reader; empty: none
     std::string_view language = "en";
-    bool document = true;  ///< with the XML declaration; a page embeds it without
+    /// Its number on a web page, where IDs must be unique. 0: it is a file of its own.
+    int embedded_as = 0;
 };
+
+/// `#0072b2`, without its opacity.
+std::string svg_colour(scene::Colour colour);
 
 std::string to_svg(const scene::DrawList& list, const SvgOptions& options = {});
 

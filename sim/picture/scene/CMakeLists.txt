@@ -5,7 +5,6 @@ brokerscope_library(sim/picture/scene
             charts/space_time.cpp disk/disk.cpp disk/disk_device.cpp disk/disk_figures.cpp
             disk/disk_lookup.cpp disk/disk_plan.cpp disk/disk_signs.cpp drawing/draw_list.cpp
             drawing/easel.cpp drawing/icons.cpp drawing/sketch.cpp drawing/text_metrics.cpp drawing/theme.cpp
-            logs/log_cells.cpp logs/log_readers.cpp logs/log_transactions.cpp logs/logs.cpp logs/logs_plan.cpp
             sentences/event_sentence.cpp sentences/harm_words.cpp timeline/timeline.cpp
             timeline/timeline_marks.cpp timeline/timeline_signs.cpp
     DEPENDS sim/judge/view sim/scenario sim/judge/trace core/trace core/base

@@ -5,8 +5,7 @@
 #include "sim/picture/scene/drawing/icons.h"
 #include "sim/picture/scene/drawing/text_metrics.h"
 #include "sim/picture/scene/harm_marks.h"
-#include "sim/picture/scene/logs/logs.h"
-#include "sim/picture/scene/logs/logs_plan.h"
+#include "sim/picture/scene/partition_nodes.h"
 #include "sim/picture/scene/record_label.h"
 
 #include <fmt/format.h>

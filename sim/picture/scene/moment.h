@@ -59,8 +59,6 @@ struct Look {
     std::set<std::string, std::less<>> lit;       ///< what belongs to the record that is followed
     /// What a lesson asks about: not marked, but never left out for want of room.
     std::set<std::string, std::less<>> kept{};
-    /// The logs are below the stage.
-    bool together = false;
     /// Logs are drawn as if they had at least this many records, so that two runs that are compared
     /// have the same scale.
     std::size_t places = 0;

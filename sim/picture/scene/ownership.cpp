@@ -3,8 +3,8 @@
 #include "sim/picture/scene/cards.h"
 #include "sim/picture/scene/drawing/easel.h"
 #include "sim/picture/scene/drawing/text_metrics.h"
-#include "sim/picture/scene/logs/logs_plan.h"
 #include "sim/picture/scene/membership.h"
+#include "sim/picture/scene/partition_nodes.h"
 #include "sim/scenario/share_groups.h"
 
 #include <fmt/format.h>

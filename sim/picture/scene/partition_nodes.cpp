@@ -4,6 +4,10 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
+#include <tuple>
+
 namespace brokerscope::sim::scene {
 
 bool uses_topic(const scenario::Client& client, std::string_view topic) {
@@ -35,6 +39,29 @@ std::vector<trace::Name> nodes_of(std::string_view partition, const Moment& mome
         if (uses_topic(client, named->topic)) add(client.id);
     for (const scenario::Controller& one : moment.scenario.cluster.controllers) add(one.id);
     return nodes;
+}
+
+std::string partition_text(trace::Partition partition, const trace::NameTable& names) {
+    return fmt::format("{}/{}", names.text(partition.topic), partition.index);
+}
+
+std::vector<trace::Partition> partitions_in_order(const Moment& moment) {
+    const trace::NameTable& names = moment.view.names();
+    std::vector<trace::Partition> found;
+    const auto add = [&](trace::Partition partition) {
+        // Kafka's own topics are no part of the story.
+        if (names.text(partition.topic).starts_with("__")) return;
+        if (std::ranges::find(found, partition) == found.end()) found.push_back(partition);
+    };
+    for (const PartitionView& one : moment.view.partitions()) add(one.partition);
+    for (const ReplicaView& one : moment.view.replicas()) add(one.partition);
+    const auto& topics = moment.scenario.cluster.topics;
+    std::ranges::sort(found, {}, [&](trace::Partition partition) {
+        const std::string_view name = names.text(partition.topic);
+        const auto at = std::ranges::find(topics, name, &scenario::Topic::name);
+        return std::tuple(at - topics.begin(), name, partition.index);
+    });
+    return found;
 }
 
 }  // namespace brokerscope::sim::scene

@@ -1,11 +1,17 @@
 #pragma once
-// Which nodes have to do with one partition, for pictures that leave out the others.
+// The partitions that a picture can show, and which nodes have to do with one of them.
 
 #include "sim/picture/scene/moment.h"
 
 #include <vector>
 
 namespace brokerscope::sim::scene {
+
+/// `orders/1`.
+std::string partition_text(trace::Partition partition, const trace::NameTable& names);
+
+/// By topic as in the scenario, then by number; without Kafka's own topics.
+std::vector<trace::Partition> partitions_in_order(const Moment& moment);
 
 /// Whether it writes or reads the topic. A real client declares neither, and so may.
 bool uses_topic(const scenario::Client& client, std::string_view topic);

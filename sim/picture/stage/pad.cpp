@@ -157,14 +157,15 @@ void Pad::card_face(Rect rect, const Card& card) {
                                    : card.detail;
     if (detail.empty() || rect.height < two_lines ||
         text_width(detail, plain(11)) > rect.width - 2) {
-        scene::draw_card(sketch, rect, source.label(card.record), style);
+        scene::draw_card(sketch, rect, source.label(card.shown_as.value_or(card.record)), style);
     } else {
         scene::draw_card(sketch, rect, "", style);
         const double middle = rect.centre().y;
         write({rect.x + 1, middle, rect.width - 2, 16}, {detail}, text);
         text.bold = true;
         text.size = 16;
-        write({rect.x + 1, middle - 19, rect.width - 2, 20}, {source.label(card.record)}, text);
+        write({rect.x + 1, middle - 19, rect.width - 2, 20},
+              {source.label(card.shown_as.value_or(card.record))}, text);
     }
     if (key != nullptr && !is_faded)
         sketch.box({rect.x, rect.bottom() - 4, rect.width, 5}, 1,

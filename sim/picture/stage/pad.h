@@ -17,6 +17,7 @@ struct Card {
     std::string detail = {};  ///< a second line; empty: its key, if that layer is on
     std::int64_t serial = 0;  ///< tells it from other cards of its record in the same row
     bool is_ringed = false;
+    std::optional<RecordId> shown_as = {};  ///< whose number it has, if not its own
 };
 
 class Pad : public Marks {

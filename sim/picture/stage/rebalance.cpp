@@ -1,5 +1,6 @@
 #include "sim/picture/stage/rebalance.h"
 
+#include "sim/language/plural.h"
 #include "sim/picture/stage/marks.h"
 
 #include <fmt/format.h>
@@ -41,6 +42,13 @@ std::optional<Handover> handover_of(const Source& source, const GroupView& group
     const auto owner_before = [&](std::size_t back) {
         return owners.size() > back ? source.text(owners[owners.size() - 1 - back].value) : "";
     };
+    // A frozen member has done nothing since it froze, however long it kept the partition.
+    const auto idle_since = [&](std::size_t back) {
+        const auto& end = owners[owners.size() - 1 - back];
+        const auto* frozen =
+            source.history.frozen.latest(source.name(owner_before(back + 1)), end.event);
+        return frozen != nullptr && frozen->value ? frozen->time : end.time;
+    };
     const std::string owner = owner_before(0);
     if (owner.empty()) {
         // Its owner has crashed after this rebalance, or the group no longer subscribes to it.
@@ -50,15 +58,29 @@ std::optional<Handover> handover_of(const Source& source, const GroupView& group
             (next.empty() || next == owner_before(1)))
             return std::nullopt;
         return Handover{state.partition, owner_before(1), next, Handover::Stage::paused,
-                        source.time - last.time};
+                        source.time - idle_since(0)};
     }
     if (!next.empty() && next != owner) return Handover{state.partition, owner, next};
     if (last.event < began) return std::nullopt;
     changed = std::max(changed, last.time);
     if (!owner_before(1).empty() || owners.size() == 1)
-        return Handover{state.partition, owner_before(1), owner, Handover::Stage::done};
+        return Handover{state.partition, owner_before(1), owner, Handover::Stage::done,
+                        last.time - idle_since(0)};
     return Handover{state.partition, owner_before(2), owner, Handover::Stage::done,
-                    last.time - owners[owners.size() - 2].time};
+                    last.time - idle_since(1)};
+}
+
+/// Whether a topic that the group read before `began` has a partition that it did not read.
+bool has_new_partition(const Source& source, const GroupView& group, trace::EventId began) {
+    const auto was_read = [&](trace::Partition partition) {
+        const auto owners = source.history.owners.of({group.group, partition}, source.now());
+        return !owners.empty() && owners.front().event < began;
+    };
+    return std::ranges::any_of(group.partitions, [&](const GroupPartitionView& state) {
+        const trace::Partition next{state.partition.topic, state.partition.index + 1};
+        return was_read(state.partition) && source.view.partition(next) != nullptr &&
+               !was_read(next);
+    });
 }
 
 void add_once(std::vector<std::string>& names, const std::string& name) {
@@ -91,9 +113,18 @@ std::optional<GroupRebalance> rebalance_of(const Source& source, const Cast::Rea
         group != nullptr ? source.history.rebalances.latest(group->group, source.now()) : nullptr;
     if (start == nullptr || group->state == GroupState::empty) return std::nullopt;
     GroupRebalance rebalance{cause_of(start->value, source), start->time};
+    // To the coordinator, a leader that has seen a new partition only rejoins.
+    if (start->value.why == trace::Rebalance::subscription &&
+        has_new_partition(source, *group, start->event))
+        rebalance.cause = cause_of({.why = trace::Rebalance::topics}, source);
     bool has_lost_owner = false;
     for (const GroupPartitionView& state : group->partitions) {
         const auto owners = source.history.owners.of({group->group, state.partition}, source.now());
+        // A member gives up what this rebalance gave it, so the next one is about to begin.
+        if (group->state == GroupState::stable && owners.size() > 1 &&
+            owners[owners.size() - 2].event > start->event &&
+            source.text(owners.back().value).empty())
+            return std::nullopt;
         if (auto one = handover_of(source, *group, state, start->event, rebalance.changed))
             rebalance.handovers.push_back(*std::move(one));
         else if (!owners.empty() && owners.back().event > start->event)
@@ -181,11 +212,12 @@ std::string GroupRebalance::detail(const Source& source) const {
     if (paused == 0)
         return text + (is_over ? source.say("None was paused.")
                                : source.say("No partition is paused now."));
-    return text + source.say("{0} partition{1} {2} paused for {3}{4}.", paused,
-                             paused == 1 ? "" : "s",
-                             is_over ? (paused == 1 ? "was" : "were")
-                                     : (paused == 1 ? "has been" : "have been"),
-                             paused == 1 ? "" : "up to ", duration_text(longest));
+    return text + with_count(source.say,
+                             is_over ? msgs("{n} partition was paused for {time}.",
+                                            "{n} partitions were paused for up to {time}.")
+                                     : msgs("{n} partition has been paused for {time}.",
+                                            "{n} partitions have been paused for up to {time}."),
+                             static_cast<std::int64_t>(paused), {{"time", duration_text(longest)}});
 }
 
 }  // namespace brokerscope::sim::stage

@@ -32,8 +32,11 @@ RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& l
     emphasis.tool = options.tool;
     emphasis.may_swap = options.may_swap && options.has_controls;
     layers = layers_for(scenario).with(options.shown, options.hidden);
-    for (const Harm& harm : moment.harms)
-        if (harm.is_on_a_card() && harm.holds_at(now())) harms.push_back(&harm);
+    for (const Harm& harm : moment.harms) {
+        if (!harm.holds_at(now())) continue;
+        if (harm.is_on_a_card()) harms.push_back(&harm);
+        if (harm.kind == Harm::Kind::dropped) dropped.insert(harm.record);
+    }
     cast_nodes(look);
     cast_topics();
     emphasize(look, options);

@@ -125,6 +125,7 @@ public:
     core::Instant time;
     core::Duration linger;           ///< how long a dropped message stays in the picture
     std::vector<const Harm*> harms;  ///< that hold now, in the order in which they happened
+    std::set<RecordId> dropped;      ///< by their applications, so far
     std::span<const scenario::Fault> edits;
     const scene::Barriers* barriers = nullptr;
     const scene::DiskSigns* disks = nullptr;

@@ -30,6 +30,27 @@ std::optional<trace::Name> topic_left_without_leader(const scenario::Scenario& s
     return std::nullopt;
 }
 
+/// The setting that keeps a cluster from recovering in the time that a run allows, if there is one.
+/// Recovery waits for several of these timers in a row.
+std::optional<std::string> timer_too_slow(const scenario::Settings& config) {
+    if (number_or(config, "broker.heartbeat.interval.ms", 2'000) >=
+        number_or(config, "broker.session.timeout.ms", 9'000))
+        return "broker.heartbeat.interval.ms";
+    constexpr core::Duration longest = settle_limit / 5;
+    for (const auto& [name, value] : config)
+        for (const std::string_view family : {"broker.", "controller.quorum.", "replica."})
+            if (name.starts_with(family) && name.ends_with(".ms") && !name.contains("checkpoint") &&
+                core::milliseconds(number_or(config, name, 0)) > longest)
+                return name;
+    return std::nullopt;
+}
+
+std::optional<std::string> timer_too_slow(const scenario::Cluster& cluster) {
+    for (const scenario::Broker& broker : cluster.brokers)
+        if (auto name = timer_too_slow(broker.config)) return name;
+    return timer_too_slow(cluster.controller_config.value_or(cluster.config));
+}
+
 Invariants::Throttle throttle_of(const scenario::Scenario& scenario,
                                  const trace::NameTable& names) {
     Invariants::Throttle throttle;
@@ -86,6 +107,10 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
         return invariants.leave_unjudged(Invariant::conv,
                                          {.because = std::string(because::no_election_after_wipe),
                                           .subject = std::string(names.text(*topic))});
+    if (const auto timer = timer_too_slow(scenario.cluster);
+        timer && !impaired && !invariants.replicas_are_equal())
+        return invariants.leave_unjudged(
+            Invariant::conv, {.because = std::string(because::slow_recovery), .subject = *timer});
     if (had_time && !impaired)
         return invariants.judge_convergence(audit, time, throttle_of(scenario, names));
     if (!impaired && invariants.replicas_are_equal()) return;

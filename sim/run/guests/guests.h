@@ -63,6 +63,7 @@ struct Outside {
     /// Like `advertised`, for the second listener, then for the third, and so on.
     std::vector<core::Endpoint> more_advertised = {};
     std::function<void(const std::string&)> authorizer_log = {};
+    std::string cluster_id = {};  ///< of a data folder; empty: that of every simulated cluster
 };
 
 /// On which port of its node a broker listens for programs from outside. Further listeners have

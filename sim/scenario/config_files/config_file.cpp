@@ -72,7 +72,7 @@ std::expected<ConfigFile, std::string> read_config_file(const std::string& path,
     const auto failure = [&](const std::string& reason) {
         return std::unexpected(fmt::format("{}: {}", core::printable(path), reason));
     };
-    const auto bytes = read_input_file(path, config_size_max + 1);
+    const auto bytes = read_input_start(path, config_size_max + 1);
     if (!bytes) return failure(bytes.error());
     return parse_config_file(path, *bytes, options);
 }

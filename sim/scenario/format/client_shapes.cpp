@@ -19,6 +19,8 @@ const Shape partition_number_shape{
     .what = "a partition number", .scalar = Form::integer, .least = 0, .most = INT32_MAX};
 const Shape record_count_shape{
     .what = "a number of records", .scalar = Form::integer, .least = 1, .most = 1'000'000'000};
+const Shape send_count_shape{
+    .what = "a number of records", .scalar = Form::integer, .least = 0, .most = 1'000'000'000};
 const Shape calls_shape{.what = "a service, or a list of them",
                         .scalar = Form::id,
                         .item = &id_shape,
@@ -47,7 +49,7 @@ constexpr Key send_keys[] = {
      &partition_number_shape,
      {},
      "the partition to produce to, regardless of the key"},
-    {"count", &record_count_shape, {}, "number of records"},
+    {"count", &send_count_shape, {}, "number of records; with 0, only send actions send any"},
     {"every", &duration_shape, {}, "interval between records; by default all are sent immediately"},
     {"rate", &rate_shape, {}, "records per second, as an alternative to every"},
     {"start", &instant_shape, {}, "time of the first record; default 0s"},
@@ -176,7 +178,11 @@ const Shape inbox_shape{.what = "an inbox", .words = inbox_words};
 constexpr std::string_view unique_words[] = {"id"};
 const Shape unique_shape{.what = "the inbox's unique key", .words = unique_words};
 constexpr Key sink_keys[] = {
-    {"sqlite", &id_shape, {}, "the SQLite table that side effects are written to", true},
+    {"sqlite",
+     &id_shape,
+     {},
+     "the database's name; clients with the same name share it and its inbox",
+     true},
     {"inbox", &inbox_shape, "none", "how duplicate records are detected"},
     {"unique", &unique_shape, "id", "the inbox's unique key: the record's business ID"},
     {"ttl", &duration_shape, {}, "time after which inbox entries expire"},

@@ -3,6 +3,7 @@
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/fault_spec.h"
 #include "sim/scenario/format/shape.h"
+#include "sim/scenario/guarantees.h"
 
 #include <algorithm>
 #include <array>
@@ -339,12 +340,16 @@ const Shape check_shape{.what = "a comparison, or a map of scopes and comparison
                         .scalar = Form::comparison,
                         .own_names = Form::name,
                         .value = &comparison_shape};
-constexpr Words guarantee_words[] = {"at-most-once", "at-least-once", "effectively-once",
-                                     "exactly-once", "key-order",     "total-order"};
-const Shape one_guarantee_shape{.what = "a guarantee", .words = guarantee_words};
-const Shape guarantee_shape{.what = "a guarantee, or a list of them",
-                            .words = guarantee_words,
-                            .item = &one_guarantee_shape};
+constexpr auto written_guarantees = std::span(guarantee_words).first(guarantee_words.size() - 1);
+const Shape one_guarantee_shape{.what = "a guarantee", .words = written_guarantees};
+const Shape guarantees_shape{.what = "a guarantee, or a list of them",
+                             .words = written_guarantees,
+                             .item = &one_guarantee_shape};
+const Shape guarantee_shape{.what = "a guarantee, a list of them, or a map by topic or effect",
+                            .words = written_guarantees,
+                            .item = &one_guarantee_shape,
+                            .own_names = Form::name,
+                            .value = &guarantees_shape};
 const Shape metrics_shape{
     .what = "a map of metrics", .names = Names::metrics, .value = &comparison_shape};
 const Shape kind_shape{.what = "an event type", .scalar = Form::event_kind};
@@ -380,18 +385,17 @@ constexpr Key other_expect_keys[] = {
     {"precommitted-read", &pending_shape, {}, {}, false, true},
     {"sent", &comparison_shape, {}, "calls to send()"},
     {"acked", &comparison_shape, {}, "records acknowledged to the application"},
-    {"failed", &comparison_shape, {}, "records that definitely were not written"},
+    {"failed", &comparison_shape, {}, "failed sends, which pass only within this number"},
     {"unknown", &comparison_shape, {}, "records whose outcome is unknown"},
+    {"dead-letters", &comparison_shape, {}, "records that end in a dead-letter topic"},
+    {"waiting", &comparison_shape, {}, "records that are still waiting when the run ends"},
     {"polled", &comparison_shape, {}, "records polled"},
     {"processed", &comparison_shape, {}, "records processed"},
     {"alarms", &comparison_shape, {}, "failed records that raised an alarm"},
     {"retries", &comparison_shape, {}, "batches retried"},
     {"rebalances", &comparison_shape, {}, "consumer group rebalances"},
     {"elections", &comparison_shape, {}, "leader elections, not counting initial leaders"},
-    {"guarantee",
-     &guarantee_shape,
-     {},
-     "a delivery or ordering guarantee: its checks must find nothing"},
+    {"guarantee", &guarantee_shape, {}, "what may happen to a record; without it, at-least-once"},
     {"metrics", &metrics_shape, {}, "expected metrics, measured in virtual time"},
     {"reaches", &reaches_shape, {}, "event types that must occur"},
     {"broken",

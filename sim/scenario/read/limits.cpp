@@ -1,6 +1,7 @@
 #include "sim/scenario/read/limits.h"
 
 #include "sim/scenario/clock_forward.h"
+#include "sim/scenario/format/forms.h"
 
 #include <fmt/format.h>
 
@@ -90,6 +91,42 @@ void check_fault(const Scenario& scenario, const Fault& fault, Diagnostics& diag
 }
 
 }  // namespace
+
+bool check_cluster_size(const Cluster& cluster, const ShapedValue& view, Diagnostics& diagnostics) {
+    std::int64_t replicas = 0;
+    for (const Topic& topic : cluster.topics)
+        replicas += std::int64_t{topic.partitions_max()} * topic.replication_factor;
+    if (replicas <= replicas_max) return true;
+    diagnostics.add(view["topics"].place(),
+                    fmt::format("the topics have {} replicas, but the limit is {}; use fewer "
+                                "partitions",
+                                replicas, replicas_max));
+    return false;
+}
+
+bool check_client_count(const ShapedValue& clients, Diagnostics& diagnostics) {
+    std::int64_t count = 0;
+    for (const NamedValue& entry : clients.own_entries())
+        count += std::clamp<std::int64_t>(entry.value["instances"].integer(), 1, 100);
+    if (count <= clients_max) return true;
+    diagnostics.add(clients.place(),
+                    fmt::format("there are {} client instances, but the limit is {}; use fewer",
+                                count, clients_max));
+    return false;
+}
+
+std::optional<std::string> find_excess(const Settings& broker_settings) {
+    constexpr std::int64_t threads_max = 1'000;
+    for (const auto& [name, value] : broker_settings) {
+        const std::int64_t most = name.ends_with("num.partitions") ? topic_partitions_max
+                                  : name == "num.io.threads"       ? threads_max
+                                                                   : INT64_MAX;
+        const std::int64_t count = parse_integer(value).value_or(0);
+        if (count > most)
+            return fmt::format("{}: {} exceeds the limit of {}; lower it", name, count, most);
+    }
+    return std::nullopt;
+}
 
 void check_limits(const Scenario& scenario, const ShapedValue& clients, Diagnostics& diagnostics) {
     check_records(scenario, clients, diagnostics);

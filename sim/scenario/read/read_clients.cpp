@@ -83,7 +83,7 @@ private:
     /// `count`, or as many as fit before `to`.
     void count(std::int64_t rate) {
         if (view_["count"].in_file()) {
-            send_.count = std::max<std::int64_t>(view_["count"].integer(), 1);
+            send_.count = std::max<std::int64_t>(view_["count"].integer(), 0);
             return;
         }
         const bool is_paced = view_["every"].in_file() || view_["rate"].in_file();
@@ -317,6 +317,35 @@ void check_send_names(const ShapedValue& send, const DeclaredNames& names) {
         names.check_partition({topic, partition.small_integer()}, partition.place());
 }
 
+namespace {
+
+/// One name is one database, with one inbox. A record that it knows has no effect for any client.
+void check_shared_database(const ShapedValue& view, const Process& process,
+                           const std::vector<Client>& earlier, Diagnostics& diagnostics) {
+    if (!process.sink || process.sink->table.empty()) return;
+    const auto first = std::ranges::find_if(earlier, [&](const Client& other) {
+        return other.consumer && other.consumer->process.sink &&
+               other.consumer->process.sink->table == process.sink->table;
+    });
+    if (first == earlier.end()) return;
+    const auto& consumer = first->consumer;
+    ASSERT(consumer.has_value());
+    const Process& other = consumer->process;
+    ASSERT(other.sink.has_value());
+    const std::string_view key = other.effect != process.effect             ? "effect"
+                                 : other.sink->inbox != process.sink->inbox ? "inbox"
+                                 : other.sink->ttl != process.sink->ttl     ? "ttl"
+                                                                            : "";
+    if (key.empty()) return;
+    diagnostics.add(view["sink"]["sqlite"].place(),
+                    fmt::format("the client \"{}\" also uses the database \"{}\", but with a "
+                                "different \"{}\"; give both clients the same \"{}\", or give "
+                                "this database another name",
+                                first->family, process.sink->table, key, key));
+}
+
+}  // namespace
+
 std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& faults,
                                  const Cluster& cluster, Diagnostics& diagnostics) {
     std::vector<Client> clients;
@@ -348,6 +377,7 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
             if (const auto own = cluster.groups.find(client.consumer->group());
                 own != cluster.groups.end())
                 client.consumer->group_config = own->second;
+            check_shared_database(body["process"], client.consumer->process, clients, diagnostics);
             check_share_consumer(body, *client.consumer, cluster, clients, diagnostics);
             check_bootstrap(body[settings_key(*client.consumer)], client.consumer->config, cluster,
                             diagnostics);

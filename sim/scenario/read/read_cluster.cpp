@@ -1,4 +1,5 @@
 #include "core/config/broker_config.h"
+#include "sim/scenario/read/limits.h"
 #include "sim/scenario/read/read_controllers.h"
 #include "sim/scenario/read/readers.h"
 #include "sim/scenario/settings/role_settings.h"
@@ -61,7 +62,6 @@ std::optional<std::int32_t> trailing_number(std::string_view id) {
 }
 
 constexpr std::string_view assignment_interval = "group.consumer.assignment.interval.ms";
-constexpr std::int32_t topic_partitions_max = 10'000;
 constexpr std::int32_t topic_replicas_max = 8;
 
 class ClusterReader {
@@ -166,8 +166,9 @@ private:
     }
 
     void check(const ShapedValue& config, const Settings& settings) {
-        if (const auto why = find_contradiction(core::ConfigRole::broker, settings))
-            diagnostics_.add(config.place(), *why);
+        auto why = find_excess(settings);
+        if (!why) why = find_contradiction(core::ConfigRole::broker, settings);
+        if (why) diagnostics_.add(config.place(), *why);
     }
 
     /// What a controller would refuse the topic for: its own settings together with those that the
@@ -310,26 +311,22 @@ private:
         core::BrokerConfig broker;
         for (const auto& [name, value] : topic.automatic ? cluster_.config : of_controller())
             (void)broker.apply(name, value);
-        const auto take = [&](std::string_view key, std::string_view setting, std::int32_t value,
-                              std::int64_t most, std::string_view limit) {
-            if (view[key].in_file()) return 1;
-            if (value <= most) return value;
-            diagnostics_.add(
-                entry.place,
-                fmt::format("topic {} gets {}={} from the brokers, which exceeds {} ({}); "
-                            "lower it, or set \"{}\" for the topic",
-                            topic.name, setting, value, limit, most, key));
-            return 1;
-        };
         const std::int64_t brokers = std::ssize(cluster_.brokers);
-        topic.partitions =
-            take("partitions", "num.partitions", broker.num_partitions,
-                 topic.automatic ? INT32_MAX : topic_partitions_max, "the limit for a topic");
+        // `check` reports a value above the limit.
+        topic.partitions = std::min(broker.num_partitions, topic_partitions_max);
+        if (view["replication.factor"].in_file()) return;
         const bool has_few_brokers = topic.automatic || brokers <= topic_replicas_max;
-        topic.replication_factor =
-            take("replication.factor", "default.replication.factor",
-                 broker.default_replication_factor, has_few_brokers ? brokers : topic_replicas_max,
-                 has_few_brokers ? "the number of brokers" : "the limit for a topic");
+        const std::int64_t most = has_few_brokers ? brokers : topic_replicas_max;
+        if (broker.default_replication_factor <= most) {
+            topic.replication_factor = broker.default_replication_factor;
+            return;
+        }
+        diagnostics_.add(
+            entry.place,
+            fmt::format("topic {} gets default.replication.factor={} from the brokers, which "
+                        "exceeds {} ({}); lower it, or set \"replication.factor\" for the topic",
+                        topic.name, broker.default_replication_factor,
+                        has_few_brokers ? "the number of brokers" : "the limit for a topic", most));
     }
 
     void placement(const ShapedValue& view, Topic& topic) {

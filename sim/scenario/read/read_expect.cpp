@@ -1,4 +1,4 @@
-#include "sim/scenario/guarantee_checks.h"
+#include "sim/scenario/guarantees.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/read/readers.h"
 
@@ -17,8 +17,12 @@ public:
     Expect read(const ShapedValue& view) {
         if (!view.is_map()) return {};
         for (const Entry& entry : view.node()->entries) figure(view, entry);
-        for (const ShapedValue& guarantee : view["guarantee"].items_or_self())
-            promise(guarantee.text());
+        const ShapedValue guarantees = view["guarantee"];
+        if (guarantees.is_map())
+            for (const NamedValue& flow : guarantees.own_entries())
+                add_guarantees(flow.value, flow_named(flow));
+        else
+            add_guarantees(guarantees, "");
         const ShapedValue metrics = view["metrics"];
         if (metrics.is_map())
             for (const NamedValue& metric : metrics.own_entries()) this->metric(metric);
@@ -81,15 +85,37 @@ private:
                             scope, name, did_you_mean(scope, known)));
     }
 
-    void promise(std::string_view guarantee) {
-        if (guarantee.empty()) return;
-        expect_.guarantees.emplace_back(guarantee);
-        for (const Check one : checks_of(guarantee)) {
-            const std::string_view check = check_name(one);
-            const bool is_named = std::ranges::find(expect_.checks, check, &Expectation::name) !=
-                                  expect_.checks.end();
-            if (!is_named)
-                expect_.checks.push_back({.name = std::string(check), .is_implied = true});
+    /// A topic or a side effect of this file, or empty for all others.
+    std::string flow_named(const NamedValue& flow) {
+        std::vector<std::string_view> known;
+        known.reserve(scenario_.cluster.topics.size());
+        for (const Topic& topic : scenario_.cluster.topics) known.push_back(topic.name);
+        for (const Client& client : scenario_.clients)
+            if (client.consumer && !client.consumer->process.effect.empty())
+                known.push_back(client.consumer->process.effect);
+        for (const Service& service : scenario_.services)
+            if (!service.effect.empty()) known.push_back(service.effect);
+        if (std::ranges::count(known, *flow.name) > 0) return *flow.name;
+        known.push_back(other_flows);
+        if (*flow.name != other_flows)
+            diagnostics_.add(flow.place,
+                             fmt::format("there is no topic or effect \"{}\" for a guarantee{}",
+                                         *flow.name, did_you_mean(*flow.name, known)));
+        return {};
+    }
+
+    void add_guarantees(const ShapedValue& words, const std::string& scope) {
+        for (const ShapedValue& word : words.items_or_self()) {
+            const auto index =
+                std::ranges::find(guarantee_words, word.text()) - guarantee_words.begin();
+            if (index == std::ssize(guarantee_words)) continue;
+            const ExpectedGuarantee one{static_cast<Guarantee>(index), scope};
+            if (std::ranges::count(expect_.guarantees, one) > 0) continue;
+            // The writer sorts them by scope, and a scenario must equal its own text.
+            const auto is_later = [&](const ExpectedGuarantee& other) {
+                return other.scope > scope;
+            };
+            expect_.guarantees.insert(std::ranges::find_if(expect_.guarantees, is_later), one);
         }
     }
 

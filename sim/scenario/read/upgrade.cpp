@@ -170,6 +170,27 @@ void remove_shown_factors(Node& config) {
     });
 }
 
+/// Up to 0.4.0, each client had its own database, whatever its name.
+void separate_databases(Node& clients) {
+    std::vector<Node*> sinks;
+    std::set<std::string> written;
+    for (Entry& client : clients.entries) {
+        Node* const process = client.value.find("process");
+        Node* const sink = process == nullptr ? nullptr : process->find("sink");
+        if (sink == nullptr || sink->find("sqlite") == nullptr) continue;
+        sinks.push_back(sink);
+        written.insert(sink->find("sqlite")->scalar);
+    }
+    std::set<std::string> used;
+    for (Node* const sink : sinks) {
+        std::string& name = sink->find("sqlite")->scalar;
+        if (used.insert(name).second) continue;
+        int number = 2;
+        while (!written.insert(name + "-" + std::to_string(number)).second) ++number;
+        name += "-" + std::to_string(number);
+    }
+}
+
 bool names_a_message(const Node& action) {
     return std::ranges::any_of(
         action.entries, [](const Entry& one) { return one.value.find("message") != nullptr; });
@@ -206,6 +227,9 @@ void upgrade_scenario(Node& document, std::int64_t release, Diagnostics& diagnos
         is_output_of_an_earlier_show(
             read_settings(view["cluster"]["config"], core::ConfigRole::broker)))
         remove_shown_factors(map_in(*cluster, "config"));
+    if (Node* const clients = document.find("clients");
+        clients != nullptr && release > 0 && release <= 4)
+        separate_databases(*clients);
     if (release != 1 && release != 2) return;
     // Whatever is still wrong afterward is reported when the upgraded document is read.
     Diagnostics ignored({""});

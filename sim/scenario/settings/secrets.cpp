@@ -1,6 +1,7 @@
 #include "sim/scenario/settings/secrets.h"
 
 #include "sim/scenario/config_files/secret_names.h"
+#include "sim/scenario/config_files/secret_values.h"
 #include "sim/scenario/settings/setting_catalog.h"
 #include "sim/scenario/yaml/document_walk.h"
 #include "sim/scenario/yaml/set_path.h"
@@ -10,7 +11,7 @@
 namespace brokerscope::sim::scenario {
 namespace {
 
-constexpr std::string_view hidden_value = "(hidden)";
+using config_files::hidden_value;
 
 bool is_always_ignored(core::ConfigRole role, std::string_view name) {
     // With several controllers, process.roles selects combined mode.

@@ -2,6 +2,7 @@
 
 #include "core/config/share_config.h"
 #include "sim/scenario/fault_models.h"
+#include "sim/scenario/guarantees.h"
 #include "sim/scenario/read/upgrade.h"
 #include "sim/scenario/settings/role_settings.h"
 #include "sim/scenario/settings/settings.h"
@@ -371,13 +372,9 @@ private:
         const Expect& expect = scenario_.expect;
         line(0, "expect", "");
         const std::size_t before = out_.size();
-        std::vector<Expectation> written = expect.checks;
-        std::erase_if(written, [&](const Expectation& one) {
-            return one.is_implied && !expect.guarantees.empty();
-        });
-        figures(written, 2);
+        figures(expect.checks, 2);
         figures(expect.counts, 2);
-        if (!expect.guarantees.empty()) line(2, "guarantee", write_words(expect.guarantees));
+        if (!expect.guarantees.empty()) line(2, "guarantee", write_guarantees(expect.guarantees));
         if (!expect.metrics.empty()) line(2, "metrics", "");
         figures(expect.metrics, 4);
         std::vector<std::string> kinds;

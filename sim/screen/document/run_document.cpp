@@ -46,7 +46,60 @@ bool runs_alike(scenario::Scenario a, const scenario::Scenario& b) {
     return to_yaml(a) == to_yaml(b);
 }
 
+/// It stays as it is if the text cannot be changed in place.
+void set_in_place(RunDocument& document, const std::string& setting) {
+    document.text = (document.variant.empty()
+                         ? with_setting_in_text(document.text, setting)
+                         : with_setting_in_variant(document.text, document.variant, setting))
+                        .value_or(document.text);
+}
+
+std::expected<RunDocument, std::string> with_yaml_setting(const RunDocument& document,
+                                                          const std::string& setting) {
+    const auto wanted = scenario::load(document.text, document.name(),
+                                       {.variant = document.variant, .sets = {setting}});
+    if (!wanted) return std::unexpected(wanted.error().list().front().message);
+    RunDocument changed = document;
+    if (document.subject != nullptr) {
+        auto subject = with_yaml_setting(*document.subject, setting);
+        if (!subject) return subject;
+        changed.subject = std::make_shared<const RunDocument>(*std::move(subject));
+    }
+    set_in_place(changed, setting);
+    const auto own = load_text(changed);
+    if (own && to_yaml(*own) == to_yaml(*wanted)) return changed;
+    // As when a variant needs what is being removed.
+    if (!own) return std::unexpected(own.error().list().front().message);
+    if (document.text.contains('#') || !own->variants.empty())
+        return std::unexpected(
+            "this change would lose comments or variants, so make it on the Text tab");
+    return RunDocument{
+        .text = to_yaml(*wanted), .actions = document.actions, .subject = changed.subject};
+}
+
 }  // namespace
+
+RunDocument as_view_of(const RunDocument& shown, std::string text) {
+    return {.text = std::move(text),
+            .subject = shown.subject != nullptr ? shown.subject
+                                                : std::make_shared<const RunDocument>(shown)};
+}
+
+std::string searched_text(const RunDocument* document, const Recording& run) {
+    if (document == nullptr || document->subject == nullptr) return run.save();
+    const auto own = load(*document->subject, "en");
+    // The search then names the mistake, such as a file that is gone.
+    return own ? to_yaml(*own) : document->subject->text;
+}
+
+std::optional<std::string> stand_in_for(std::string_view name, std::string_view text,
+                                        std::string_view language) {
+    if (!text.starts_with("scenario:") && !text.contains("\nscenario:")) return std::nullopt;
+    return fmt::format(
+        "scenario: draft\ntitle: {}\ncluster: {{brokers: 1}}\nclients: {{}}\nexpect: {{}}\n",
+        scenario::yaml_scalar(Speech(language)(msg("An empty cluster, because {} has a mistake"),
+                                               name.substr(name.find_last_of("/\\") + 1))));
+}
 
 RunDocument with_actions_from(RunDocument document, const Recording& run) {
     const auto own = load_text(document);
@@ -106,37 +159,61 @@ RunDocument with_fix(const RunDocument& document, const std::vector<std::string>
                      const Recording& fixed) {
     RunDocument changed = document;
     changed.variant = fixed.scenario().variant;
-    const auto apply = [&](const std::vector<std::string>& some) {
-        for (const std::string& setting : some)
-            changed.text = with_setting_in_text(changed.text, setting).value_or(changed.text);
-    };
-    apply(settings);
+    for (const std::string& setting : settings) {
+        set_in_place(changed, setting);
+        // If the user's document cannot take it, the next search still shows the failure.
+        if (changed.subject != nullptr)
+            changed.subject = std::make_shared<const RunDocument>(
+                with_yaml_setting(*changed.subject, setting).value_or(*changed.subject));
+    }
     if (const auto own = load_text(changed))
-        apply(expectation_changes(own->expect, fixed.scenario().expect));
-    // A variant can override the setting, and a short form may not have its path.
+        for (const std::string& setting : expectation_changes(own->expect, fixed.scenario().expect))
+            set_in_place(changed, setting);
+    // A short form may not have the setting's path.
     if (const auto whole = load(changed, "en"); whole && runs_alike(*whole, fixed.scenario()))
         return changed;
-    return {.text = fixed.save()};
+    return {.text = fixed.save(), .subject = changed.subject};
 }
 
 std::expected<RunDocument, std::string> with_setting(const RunDocument& document,
                                                      const std::string& setting) {
-    const auto wanted = scenario::load(document.text, document.name(),
-                                       {.variant = document.variant, .sets = {setting}});
-    if (!wanted) return std::unexpected(wanted.error().list().front().message);
-    RunDocument changed = document;
-    changed.text = with_setting_in_text(document.text, setting).value_or(document.text);
-    if (const auto own = load_text(changed); own && to_yaml(*own) == to_yaml(*wanted))
-        return changed;
-    return RunDocument{.text = to_yaml(*wanted), .actions = document.actions};
+    const std::size_t sign = setting.find('=');
+    const std::string value = setting.substr(sign + 1);
+    const auto as_text = [&] {
+        return with_yaml_setting(document,
+                                 setting.substr(0, sign + 1) + scenario::yaml_scalar(value));
+    };
+    // YAML would drop the rest of `order #{n}` as a comment.
+    if (value.starts_with('#') || (value.contains(" #") && value.find_first_of("\"'[{") != 0))
+        return as_text();
+    auto changed = with_yaml_setting(document, setting);
+    if (changed || !value.starts_with('{')) return changed;
+    // `{n} items` is a template.
+    return as_text().or_else([&](const std::string&) { return changed; });
 }
 
 std::string portable_text(const RunDocument* document, const Recording& run) {
     // Lessons are about the run without the actions.
-    const bool is_plain = document != nullptr && !document->text.contains("\nlesson") &&
-                          !document->text.contains("include");
+    const bool is_plain = document != nullptr && !has_key(document->text, "include") &&
+                          !has_key(document->text, "lesson");
     const auto text = is_plain ? saved_text(*document, run, document->name()) : std::nullopt;
     return text ? *text : run.save();
+}
+
+std::string portable_text(const RunDocument& document) {
+    const auto whole = load(document, "en");
+    if (!whole || (!document.variant.empty() && !document.actions.empty()) ||
+        has_key(document.text, "include"))
+        return whole ? to_yaml(*whole) : document.text;
+    std::optional<std::string> text = document.text;
+    for (const std::string& action : document.actions)
+        if (text) text = with_fault_in_text(*text, action);
+    return text ? *text : to_yaml(*whole);
+}
+
+std::string portable_variant(const RunDocument* document, const Recording& run) {
+    return document != nullptr && portable_text(document, run) == document->text ? document->variant
+                                                                                 : "";
 }
 
 std::optional<std::string> saved_text(const RunDocument& document, const Recording& run,
@@ -144,11 +221,13 @@ std::optional<std::string> saved_text(const RunDocument& document, const Recordi
     const auto own = load_text(document);
     const auto whole = scenario::load(run.save(), path);
     if (!own || !whole) return std::nullopt;
+    // Among the faults of the text, an action would change every variant.
+    if (!document.variant.empty() && whole->faults.size() > own->faults.size()) return std::nullopt;
     std::optional<std::string> text = document.text;
     for (const scenario::Fault& fault : whole->faults | std::views::drop(own->faults.size()))
         if (text) text = with_fault_in_text(*text, scenario::to_yaml(fault));
     if (!text) return std::nullopt;
-    const auto saved = scenario::load(*text, path);
+    const auto saved = scenario::load(*text, path, {.variant = document.variant});
     return saved && runs_alike(*saved, *whole) ? text : std::nullopt;
 }
 

@@ -58,12 +58,13 @@ public:
     FormBuilder(const RunDocument& document, const scenario::Scenario& story,
                 std::string_view filter, std::string_view language)
         : story_(story), filter_(lowered(std::string(filter))), say_(language) {
-        // With a variant, the text alone does not say what holds.
         scenario::Diagnostics ignored({"", ""});
         const auto written = scenario::parse_document(document.text, 0, ignored);
-        tree_ = written && document.variant.empty()
-                    ? *written
-                    : scenario::parse_written_document(scenario::to_yaml(story));
+        tree_ = written ? *written : scenario::parse_written_document(scenario::to_yaml(story));
+        const Node* variant = written ? variant_in(*written, document.variant) : nullptr;
+        if (const Node* set = variant != nullptr ? variant->find("set") : nullptr)
+            for (const scenario::Entry& one : set->entries)
+                set_value(tree_, one.key, one.place, one.value, ignored);
     }
 
     SettingsForm build() && {

@@ -37,6 +37,12 @@ const Node* child_named(const Node& node, const std::string& part) {
                : nullptr;
 }
 
+bool has_key_below(const Node& node, std::string_view key) {
+    const auto has = [&](const Node& child) { return has_key_below(child, key); };
+    return node.find(key) != nullptr || std::ranges::any_of(node.items, has) ||
+           std::ranges::any_of(node.entries, has, &Entry::value);
+}
+
 /// Finds where the entries of a parsed text begin and end, which its tree does not say.
 class YamlSpans {
 public:
@@ -148,7 +154,8 @@ std::optional<std::string> with_entry(std::string text, const Node& map, const s
                        : text.insert(spans.line_end(end), spans.line_break() + indentation + added);
     }
     const YamlSpans::Span span = spans.span_of(*entry, is_flow);
-    if (span.has_comment) return std::nullopt;
+    // The comments inside an entry that is removed are about that entry.
+    if (span.has_comment && value != nullptr) return std::nullopt;
     if (value != nullptr)
         return text.replace(span.value, span.end - span.value, " " + on_one_line(*value));
     std::size_t from = span.key;
@@ -209,6 +216,43 @@ std::optional<std::string> with_setting_in_text(const std::string& text, std::st
                 if_it_reads_as(with_entry(text, *level.map, level.key, level.value), after))
             return changed;
     return std::nullopt;
+}
+
+const Node* variant_in(const Node& document, std::string_view name) {
+    const Node* variants = document.find("variants");
+    if (variants == nullptr) return nullptr;
+    for (const Node& one : variants->items)
+        if (const Node* own = one.find("name"); own != nullptr && own->scalar == name) return &one;
+    return nullptr;
+}
+
+std::optional<std::string> with_setting_in_variant(const std::string& text,
+                                                   std::string_view variant,
+                                                   std::string_view setting) {
+    scenario::Diagnostics ignored({"", ""});
+    const std::optional<Node> before = tree_in(text);
+    const auto parsed = scenario::parse_setting(setting, 1, ignored);
+    const Node* own = before ? variant_in(*before, variant) : nullptr;
+    if (!parsed || !before || own == nullptr) return std::nullopt;
+    const Node* variants = before->find("variants");
+    const Node* old = own->find("set");
+    Node set = old != nullptr ? *old : Node{};
+    set.kind = Node::Kind::map;
+    set.put(parsed->path, {}, parsed->value);
+    Node after = *before;
+    after.put("variants", {}, *variants)
+        .items[static_cast<std::size_t>(own - variants->items.data())]
+        .put("set", {}, set);
+    if (old != nullptr && !old->entries.empty())
+        if (auto changed =
+                if_it_reads_as(with_entry(text, *old, parsed->path, &parsed->value), after))
+            return changed;
+    return if_it_reads_as(with_entry(text, *own, "set", &set), after);
+}
+
+bool has_key(const std::string& text, std::string_view key) {
+    const std::optional<Node> tree = tree_in(text);
+    return tree && has_key_below(*tree, key);
 }
 
 std::optional<std::string> with_fault_in_text(const std::string& text, std::string_view entry) {

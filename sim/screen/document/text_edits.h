@@ -17,6 +17,17 @@ namespace brokerscope::sim {
 /// `setting` is `PATH=VALUE`, as for `--set`.
 std::optional<std::string> with_setting_in_text(const std::string& text, std::string_view setting);
 
+/// The same, in the `set` of that variant.
+std::optional<std::string> with_setting_in_variant(const std::string& text,
+                                                   std::string_view variant,
+                                                   std::string_view setting);
+
+/// Null if it has no variant of that name.
+const scenario::Node* variant_in(const scenario::Node& document, std::string_view name);
+
+/// Whether any of its maps has that key.
+bool has_key(const std::string& text, std::string_view key);
+
 /// `entry` becomes the last of `faults`. It is YAML on one line.
 std::optional<std::string> with_fault_in_text(const std::string& text, std::string_view entry);
 

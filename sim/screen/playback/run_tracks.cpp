@@ -45,10 +45,21 @@ private:
     void on(const trace::FaultFired& fired, const trace::Event& event) {
         if (scene::mark_of(event, names_) != scene::MarkKind::fault) return;
         const std::string_view action = names_.text(fired.action);
+        const std::string_view target = names_.text(fired.target);
+        // Bars that start together would hide each other. A role is named only when it is hit.
+        const bool is_simultaneous = !tracks_.faults.empty() &&
+                                     tracks_.faults.back().from == now_ && action == last_action_ &&
+                                     !last_targets_.contains('(') && !target.contains('(');
+        if (is_simultaneous) {
+            last_targets_ = say_("{}, {}", last_targets_, target);
+        } else {
+            last_targets_ = target;
+            tracks_.faults.push_back({now_, now_, {}});
+        }
         const std::string label =
-            scene::fault_mark(now_, action, names_.text(fired.target), say_.language()).label;
-        firings_[event.id] = tracks_.faults.size();
-        tracks_.faults.push_back({now_, now_, label.empty() ? std::string(action) : label});
+            scene::fault_mark(now_, action, last_targets_, say_.language()).label;
+        tracks_.faults.back().label = label.empty() ? std::string(action) : label;
+        firings_[event.id] = tracks_.faults.size() - 1;
         last_action_ = action;
     }
     void on(const trace::FaultEnded&, const trace::Event& event) {
@@ -135,6 +146,7 @@ private:
     core::Instant now_;
     std::map<trace::EventId, std::size_t> firings_;
     std::string_view last_action_;
+    std::string last_targets_;
     std::optional<trace::Name> leader_;
     std::vector<RunTracks::Point> watermarks_;
     std::map<trace::Name, std::vector<RunTracks::Point>> commits_;

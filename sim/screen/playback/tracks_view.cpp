@@ -37,7 +37,11 @@ public:
         begin_row("faults", pad_.say("Faults and problems"), labels_of(tracks.faults));
         paint_spans(tracks.faults, theme_.hairline, playhead.recording().harms());
         const scene::Rect faults_row = row_;
-        begin_row("leaders", pad_.say("Leader of {}", tracks.partition), labels_of(tracks.leaders));
+        // A cluster can be without topics.
+        begin_row("leaders",
+                  tracks.partition.starts_with('/') ? pad_.say("Leader")
+                                                    : pad_.say("Leader of {}", tracks.partition),
+                  labels_of(tracks.leaders));
         paint_spans(tracks.leaders, theme_.follower);
         if (!tracks.group.empty())
             paint_series("lag", pad_.say("Lag of {}", tracks.group), tracks.lag, false);

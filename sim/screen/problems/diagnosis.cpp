@@ -1,57 +1,28 @@
 #include "sim/screen/problems/diagnosis.h"
 
 #include "core/base/assert.h"
+#include "sim/explain/recorded.h"
 #include "sim/explain/rerun/trial.h"
 #include "sim/judge/trace/packed_event.h"
-#include "sim/language/speech.h"
 #include "sim/run/guests/acts_from_outside.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/write/writer.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace brokerscope::sim {
 
 namespace {
 
-/// `explain` writes these after a label, such as "Cause:". A name or a setting keeps its case.
-std::string as_sentences(std::string text, const scenario::Scenario& scenario) {
-    const std::string first = text.substr(0, text.find_first_of(" ,;:"));
-    const bool is_word =
-        !first.empty() && std::ranges::all_of(first, [](char c) { return c >= 'a' && c <= 'z'; });
-    if (is_word && scenario.client(first) == nullptr && scenario.topic(first) == nullptr)
-        text.front() = static_cast<char>(std::toupper(text.front()));
-    return text;
-}
-
-/// The decisive steps, or all of them if none is.
-std::vector<Diagnosis::Step> steps_of(const Explanation& explanation) {
-    const bool has_chain = std::ranges::any_of(explanation.story, &Sentence::on_chain);
-    std::vector<Diagnosis::Step> steps;
-    for (const Sentence& one : explanation.story)
-        if (!one.events.empty() && (one.on_chain || !has_chain))
-            steps.push_back({one.events.back(), one.time.value_or(core::Instant{}), one.text});
-    return steps;
-}
-
 std::optional<TestedFix> best_fix(const Explanation& explanation, const scenario::Scenario& tried,
-                                  const std::vector<scenario::Scenario>& variants,
-                                  const Speech& say) {
+                                  const std::vector<scenario::Scenario>& variants) {
     if (explanation.tried.empty()) return std::nullopt;
     const ChangeTrial& best = explanation.tried.front();
     if (best.result != "prevents" && best.result != "reduces") return std::nullopt;
     // The table starts with the original, and ends with a row for each change.
     ASSERT(explanation.reruns.size() > explanation.tried.size());
     const RerunRow& row = explanation.reruns[explanation.reruns.size() - explanation.tried.size()];
-    TestedFix fix{
-        .name = row.label,
-        .result = say("Tested with the same faults: {} goes from {} to {}", explanation.measure,
-                      explanation.reruns.front().harm_text, row.harm_text),
-        .settings = best.settings};
-    if (row.total > 0)
-        fix.result += say(", and {} of {} records are delivered", row.delivered, row.total);
-    fix.result += say(".");
+    TestedFix fix{.name = row.label, .settings = best.settings};
     if (best.variant) {
         const auto variant =
             std::ranges::find(variants, *best.variant, &scenario::Scenario::variant);
@@ -123,32 +94,24 @@ Diagnosis diagnose(const Recording& recording, const ListedProblem& problem,
         reruns->run = nullptr;
         reruns->run_until = nullptr;
     }
-    TraceReader reader(recording.store());
-    const scenario::Scenario whole = with_acts(recording.scenario());
-    const Explainable run{.reader = reader,
-                          .graph = recording.graph(),
-                          .report = recording.report(),
-                          .scenario = whole,
-                          .variants = options.variants,
-                          .reruns = reruns ? &*reruns : nullptr,
-                          .program = recording.program()};
     Question question = problem.question;
     question.is_brief = true;
-    auto found = explain(run, question);
-    if (!found) return {.headline = found.error()};
-    Diagnosis made{.advice = as_sentences(found->fix, whole)};
-    if (reruns)
-        made.fix = best_fix(*found, reruns->scenario, options.variants, Speech(question.language));
+    auto found = explain(recording, question, reruns, options.variants);
+    if (!found) return {{.headline = found.error()}};
+    Diagnosis made{found->answer, found->records};
+    if (reruns) made.fix = best_fix(*found, reruns->scenario, options.variants);
     for (std::size_t i = 0; i < found->groups.size(); ++i)
         if (!found->groups[i].is_distinct) made.consequences.push_back(i);
     if (!options.record.empty() && std::ranges::count(found->records, options.record) == 0)
-        if (auto life = explain(
-                run, {.record = options.record, .language = question.language, .is_brief = true}))
-            found = std::move(life);
-    made.headline = found->headline;
-    made.records = found->records;
-    made.cause = as_sentences(found->cause, whole);
-    made.steps = steps_of(*found);
+        if (auto life =
+                explain(recording,
+                        {.record = options.record, .language = question.language, .is_brief = true},
+                        reruns)) {
+            made.headline = life->answer.headline;
+            made.cause = life->answer.cause;
+            made.steps = life->answer.steps;
+            made.records = life->records;
+        }
     return made;
 }
 

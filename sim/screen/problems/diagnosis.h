@@ -11,22 +11,12 @@ std::vector<ListedProblem> list_problems(const Recording& recording, const std::
 
 struct TestedFix {
     std::string name;                   ///< `acks=all`
-    std::string result;                 ///< of its rerun, in a sentence
     std::vector<std::string> settings;  ///< arguments of `--set`; none if it is a variant
     scenario::Scenario scenario;        ///< that was rerun
 };
 
-struct Diagnosis {
-    struct Step {
-        trace::EventId event;
-        core::Instant time;
-        std::string text;
-    };
-    std::string headline;
+struct Diagnosis : PlainAnswer {
     std::vector<std::string> records = {};  ///< that it is about
-    std::string cause = {};
-    std::vector<Step> steps = {};
-    std::string advice = {};  ///< the fix and its costs, or why there is none
     std::optional<TestedFix> fix = {};
     /// The positions, as in `Question`, of the harms that its fix removes or that follow from it.
     std::vector<std::size_t> consequences = {};

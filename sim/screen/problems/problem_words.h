@@ -8,7 +8,7 @@ namespace brokerscope::sim {
 /// `3 acknowledged records lost`. For a problem without a count, its example.
 std::string title_of(const ListedProblem& problem);
 
-/// `In the report: lost-acked, lost-silent`; empty if the title says all.
-std::string names_in_report(const ListedProblem& problem);
+/// With `#2` for `shop/2`, where that is what its card says.
+std::string as_on_cards(std::string text, const scenario::Scenario& scenario);
 
 }  // namespace brokerscope::sim

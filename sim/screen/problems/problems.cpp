@@ -1,6 +1,8 @@
 #include "sim/screen/problems/problems.h"
 
 #include "core/base/assert.h"
+#include "sim/explain/rerun/settings_in_force.h"
+#include "sim/judge/trace/event_text.h"
 #include "sim/judge/view/records/program_account.h"
 #include "sim/picture/scene/sentences/harm_words.h"
 #include "sim/scenario/format/forms.h"
@@ -11,6 +13,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <set>
 
 namespace brokerscope::sim {
 
@@ -73,6 +76,11 @@ std::string record_named_by(std::string_view entity) {
 Problems::Problems(std::shared_ptr<const Recording> recording, std::vector<ListedProblem> list)
     : recording_(std::move(recording)), list_(std::move(list)) {
     ASSERT(recording_ != nullptr);
+    for (ListedProblem& one : list_) one.example = label_of(one.example);
+}
+
+std::string Problems::label_of(std::string text) const {
+    return as_on_cards(std::move(text), recording_->scenario());
 }
 
 std::vector<std::string> Problems::account(std::string_view language) const {
@@ -132,6 +140,8 @@ void Problems::set_diagnosis(Diagnosis diagnosis) {
         std::ranges::copy(next->checks, std::back_inserter(list_.front().checks));
         next = list_.erase(next);
     }
+    diagnosis.headline = label_of(diagnosis.headline);
+    for (PlainAnswer::Step& step : diagnosis.steps) step.text = label_of(step.text);
     diagnosis_ = std::move(diagnosis);
 }
 
@@ -188,7 +198,15 @@ const Harm* Problems::shown_harm() const {
 }
 
 trace::EventId Problems::event() const {
-    if (const Harm* harm = shown_harm()) return harm->since;
+    if (const Harm* harm = shown_harm()) {
+        trace::EventId last = harm->since;
+        if (!record_.empty()) return last;
+        // Only then does the score have the number in the title.
+        for (const Harm& other : recording_->harms())
+            if (other.lasts() && belongs(other, problem(), false))
+                last = std::max(last, other.since);
+        return last;
+    }
     if (problem().event != trace::no_event) return problem().event;
     if (diagnosis_ && !diagnosis_->steps.empty()) return diagnosis_->steps.back().event;
     TraceReader reader(recording_->store());
@@ -216,7 +234,25 @@ stage::Options Problems::staging() const {
     std::int64_t partitions = 0;
     for (const scenario::Topic& topic : recording_->scenario().cluster.topics)
         partitions += topic.partitions_max();
-    if (partitions <= partitions_few) options.zoom.clear();
+    // Steps in another topic could not be seen in this partition.
+    TraceReader reader(recording_->store());
+    const auto is_elsewhere = [&](const PlainAnswer::Step& step) {
+        const auto partition =
+            field(reader.at(reader.lower_bound(step.event)), "partition", recording_->names());
+        return partition && !partition->starts_with("__") &&
+               cause::topic_of(*partition) != cause::topic_of(options.zoom);
+    };
+    if (partitions <= partitions_few ||
+        (diagnosis_ && std::ranges::any_of(diagnosis_->steps, is_elsewhere)))
+        options.zoom.clear();
+    // Without this layer, the work on a partition is drawn in its current owner.
+    std::set<trace::Name> workers;
+    for (std::size_t i = 0; diagnosis_ && i < diagnosis_->steps.size(); ++i)
+        if (const trace::Event event = reader.at(reader.lower_bound(diagnosis_->steps[i].event));
+            std::holds_alternative<trace::RecordEffect>(event.payload) ||
+            std::holds_alternative<trace::RecordProcessed>(event.payload))
+            workers.insert(event.node);
+    if (workers.size() > 1) options.set(stage::Layer::effects, true);
     return options;
 }
 

@@ -13,6 +13,8 @@ public:
 
     const std::shared_ptr<const Recording>& recording() const { return recording_; }
     const std::vector<ListedProblem>& list() const { return list_; }
+    /// A record's name, or a text with such names, as on the cards.
+    std::string label_of(std::string text) const;
     /// What became of the records, a line for each topic and reader.
     std::vector<std::string> account(std::string_view language) const;
 

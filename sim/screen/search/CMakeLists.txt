@@ -1,5 +1,5 @@
 brokerscope_library(sim/screen/search
     SOURCES run_search.cpp
     DEPENDS core/base sim/search/fault_search sim/search/sweep sim/run sim/scenario
-            sim/session
+            sim/session sim/screen/document
     LIBRARIES fmt::fmt)

@@ -2,7 +2,9 @@
 
 #include "sim/language/speech.h"
 #include "sim/run/run.h"
+#include "sim/scenario/check_table.h"
 #include "sim/scenario/fault_models.h"
+#include "sim/scenario/guarantees.h"
 #include "sim/scenario/load.h"
 #include "sim/search/fault_search/fault_sweep.h"
 
@@ -52,12 +54,22 @@ int rank_of(const CoverageTable::Row& row, bool has_storms) {
 }  // namespace
 
 std::string usual_guarantee(const scenario::Scenario& story) {
-    for (const std::string& guarantee : story.expect.guarantees)
-        if (std::ranges::count(searched_guarantees, guarantee) > 0) return guarantee;
+    for (const scenario::ExpectedGuarantee& guarantee : story.expect.guarantees)
+        if (std::ranges::count(searched_guarantees, to_string(guarantee.name)) > 0)
+            return std::string(to_string(guarantee.name));
+    // A check that the scenario names is what its author cares about.
+    constexpr std::pair<Check, std::string_view> by_check[] = {
+        {Check::order_key, "key-order"},
+        {Check::order_global, "total-order"},
+        {Check::dup_effect, "effectively-once"}};
+    for (const scenario::Expectation& one : story.expect.checks)
+        for (const auto& [check, guarantee] : by_check)
+            if (one.name == check) return std::string(guarantee);
     return std::string(searched_guarantees.front());
 }
 
 std::expected<RunSearch, std::string> RunSearch::start(const Recording& recording,
+                                                       const RunDocument* document,
                                                        const SearchQuestion& question,
                                                        std::string_view language,
                                                        const GoOn& go_on) {
@@ -67,7 +79,7 @@ std::expected<RunSearch, std::string> RunSearch::start(const Recording& recordin
             say("A run with real clients cannot be repeated. brokerscope crash-test searches for "
                 "their failures."));
     auto story = scenario::load(
-        recording.save(), "the search",
+        searched_text(document, recording), "the search",
         {.sets = {"expect=null", fmt::format("expect={{guarantee: {}}}", question.guarantee)}});
     if (!story) return std::unexpected(story.error().list().front().message);
     RunOutcome alone = outcome_alone(*story, go_on);
@@ -82,7 +94,9 @@ std::expected<RunSearch, std::string> RunSearch::start(const Recording& recordin
     const std::vector<FaultModel> models = models_for(*story, question.has_all_models);
     auto space = SearchSpace::survey(*std::move(story), models, question.workers, go_on);
     if (!space) return std::unexpected(space.error());
-    return RunSearch(std::make_shared<const SearchSpace>(*std::move(space)), question, omits);
+    RunSearch search(std::make_shared<const SearchSpace>(*std::move(space)), question, omits);
+    search.is_behind_view_ = document != nullptr && document->subject != nullptr;
+    return search;
 }
 
 RunSearch::RunSearch(std::shared_ptr<const SearchSpace> space, SearchQuestion question,
@@ -124,6 +138,8 @@ std::string RunSearch::headline(std::string_view language) const {
         return say("No violation of {0} so far, in {1} of {2} runs", guarantee, runs, total);
     if (tally().coverage.tried.runs_with_faults == 0)
         return say("No fault could be added, so the search proves nothing");
+    if (tally().verdict() == SweepVerdict::not_ensured)
+        return say("{0} is not ensured, although none of {1} runs broke it", guarantee, runs);
     return say("No violation of {0} in {1} runs", guarantee, runs);
 }
 
@@ -137,9 +153,13 @@ SearchReport RunSearch::report(std::string_view language) const {
                                 static_cast<double>(std::max<std::uint64_t>(total, 1)),
                         .sentences = coverage_sentences(tally(), language),
                         .table = coverage_table(tally().coverage.tried, language)};
-    if (tally().coverage.unguaranteed.contains(question_.guarantee) && !report.has_failed)
-        report.sentences.insert(report.sentences.begin(),
-                                say("The settings do not guarantee it, though."));
+    if (!report.has_failed)
+        std::ranges::copy(gap_sentences(tally(), language),
+                          std::inserter(report.sentences, report.sentences.begin()));
+    if (is_behind_view_)
+        report.sentences.insert(
+            report.sentences.begin(),
+            say("This is about your scenario, with the settings that you have changed since."));
     if (omits_failures_)
         report.sentences.emplace_back(
             say("The run's own faults were left out, because it already fails with them."));
@@ -163,7 +183,7 @@ std::expected<std::string, std::string> RunSearch::minimized(
     if (what == failed_.end()) return std::unexpected(fmt::format("seed {} did not fail", seed));
     Finding finding = tally().findings.at(what->second);
     finding.seeds = {seed};
-    return shrink_finding(*space_, what->second, finding, question_.workers, go_on);
+    return shrink_finding(*space_, {finding, what->second, {}}, question_.workers, go_on);
 }
 
 }  // namespace brokerscope::sim

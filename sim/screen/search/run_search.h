@@ -2,6 +2,7 @@
 // The fault search of a run that is on the screen. It is `sweep --faults` in short slices, so that
 // a front end can show what it has so far, and stop at any time.
 
+#include "sim/screen/document/run_document.h"
 #include "sim/search/fault_search/search_space.h"
 #include "sim/search/sweep/search_coverage.h"
 #include "sim/search/sweep/sweep.h"
@@ -24,7 +25,7 @@ struct SearchQuestion {
     int workers = 1;
 };
 
-/// The guarantee that the scenario expects, or else at-least-once.
+/// The guarantee that the scenario expects, or whose check it names, or else at-least-once.
 std::string usual_guarantee(const scenario::Scenario& story);
 
 struct SearchReport {
@@ -41,8 +42,9 @@ class RunSearch {
 public:
     using GoOn = std::function<bool()>;
 
-    /// The error says why this run cannot be searched.
+    /// The error says why this run cannot be searched. `document` is its text, and may be null.
     static std::expected<RunSearch, std::string> start(const Recording& recording,
+                                                       const RunDocument* document,
                                                        const SearchQuestion& question,
                                                        std::string_view language,
                                                        const GoOn& go_on);
@@ -64,7 +66,8 @@ private:
 
     std::shared_ptr<const SearchSpace> space_;
     SearchQuestion question_;
-    bool omits_failures_;  // the run's own, with which every cell would fail
+    bool omits_failures_;          // the run's own, with which every cell would fail
+    bool is_behind_view_ = false;  // the stage shows a minimized run
     SweptScenario swept_;
     Tally tally_;
     std::map<std::uint64_t, std::string> failed_;  // by seed: its key among the findings

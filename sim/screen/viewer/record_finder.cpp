@@ -2,6 +2,7 @@
 
 #include "core/base/printable.h"
 #include "sim/explain/rerun/trial.h"
+#include "sim/language/plural.h"
 #include "sim/language/speech.h"
 #include "sim/run/run.h"
 #include "sim/scenario/format/forms.h"
@@ -104,7 +105,8 @@ FoundRecords find_records(const Recording& recording, const std::string& text,
         counts[best] > FoundRecords::listed_max
             ? say("The first {0} of {1} matches", FoundRecords::listed_max, counts[best])
         : counts[best] > 0
-            ? say("{0} match{1}", counts[best], counts[best] == 1 ? "" : "es")
+            ? with_count(say, msgs("{n} match", "{n} matches"),
+                         static_cast<std::int64_t>(counts[best]))
             : std::string(run ? say("No record has this in its key or value.")
                               : say("No record has this key. A recording of real clients can be "
                                     "searched only for whole keys."));

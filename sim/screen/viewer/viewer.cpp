@@ -3,13 +3,14 @@
 #include "sim/screen/viewer/viewer.h"
 
 #include "sim/picture/scene/disk/disk.h"
-#include "sim/picture/scene/logs/logs.h"
+#include "sim/picture/scene/partition_nodes.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/layer_words.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim {
 
@@ -66,6 +67,38 @@ std::vector<std::string> Viewer::layer_choices() const {
             words.push_back(fmt::format("{}{}", staging().shown.has(layer) ? '+' : '-', word));
     }
     return words;
+}
+
+std::string Viewer::shown() const {
+    std::string words = fmt::format("view={} zoom={}", std::to_underlying(view_), staging().zoom);
+    for (const scenario::RecordName& record : staging().marked)
+        words += fmt::format(" record={}/{}", record.client, record.number);
+    for (const std::string& layer : layer_choices()) words += " layer=" + layer;
+    return words;
+}
+
+void Viewer::show_again(std::string_view shown) {
+    stage::Options wanted = staging();
+    wanted.marked.clear();
+    std::vector<std::string> presses;
+    for (const auto part : std::views::split(shown, ' ')) {
+        const std::string_view word(part), value = word.substr(word.find('=') + 1);
+        if (word.starts_with("view="))
+            view_ = static_cast<View>(
+                std::clamp<std::int64_t>(scenario::parse_integer(value).value_or(0), 0,
+                                         std::to_underlying(View::durability)));
+        if (word.starts_with("zoom=")) wanted.zoom = value;
+        if (const auto record = scenario::parse_record(value);
+            record && word.starts_with("record=")) {
+            wanted.records.push_back(*record);
+            wanted.marked.push_back(*record);
+        }
+        if (word.starts_with("layer=") && !value.empty())
+            presses.push_back(fmt::format("button:{}:{}", value.front() == '+' ? "show" : "hide",
+                                          value.substr(1)));
+    }
+    restage(wanted);
+    for (const std::string& press : presses) choices_.press(press);
 }
 
 void Viewer::reset() {

@@ -38,6 +38,10 @@ public:
     void resume(Playhead& run, const Continuation& from);
     /// The user's choices, as `Continuation::layers`.
     std::vector<std::string> layer_choices() const;
+    /// The view, the zoom, the ringed records and the layers, as words for a link.
+    std::string shown() const;
+    /// The other way around. Unknown words are for someone else.
+    void show_again(std::string_view shown);
     /// Call when another file has been opened.
     void reset();
 

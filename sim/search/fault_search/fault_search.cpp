@@ -31,7 +31,7 @@ bool is_bug_of_its_release(scenario::Scenario scenario) {
     scenario.cluster.fixes = {};
     Run run(std::move(scenario), {.record = false});
     run.finish();
-    return run.boot_error().empty() && defect_of(run.report()).empty();
+    return run.error().empty() && defect_of(run.report()).empty();
 }
 
 /// A worker's result: a line each for what was tried, the defect and the watches (`+`: it failed),
@@ -40,7 +40,7 @@ std::string watched_run(const SearchSpace& space, const std::vector<Watch>& watc
                         std::uint64_t seed) {
     const SearchRun searched = space.run(seed);
     std::string defect, marks;
-    if (searched.run->boot_error().empty()) {
+    if (searched.run->error().empty()) {
         const Report report = searched.run->report();
         defect = defect_of(report);
         if (!defect.empty() && searched.run->has_ended() &&
@@ -49,7 +49,7 @@ std::string watched_run(const SearchSpace& space, const std::vector<Watch>& watc
         for (const Watch& watch : watches)
             marks += defect.empty() && watch.fails(report) ? '+' : '-';
     } else {
-        defect = "the cluster was not up by time 0";
+        defect = searched.run->error().substr(0, searched.run->error().find(':'));
     }
     return fmt::format("{}\n{}\n{}\n{}",
                        to_words(space.tried_in(searched, seed, marks.contains('+'))), defect, marks,

@@ -19,9 +19,10 @@ SweptScenario swept_with_faults(const std::shared_ptr<const SearchSpace>& space,
 /// Makes `shrink` keep the configuration, and the limits of the scenario's `fault_models`.
 ShrinkOptions within_fault_models(ShrinkOptions options);
 
-/// Shrinks the first run of a finding while it fails in the same way. Returns the file's text.
+/// Shrinks the first run of a finding while it fails in the same way and, if that is known, for
+/// the same cause. Returns the file's text.
 std::expected<std::string, std::string> shrink_finding(
-    const SearchSpace& space, const std::string& what, const Finding& finding, int workers,
+    const SearchSpace& space, const FoundCause& found, int workers,
     const std::function<bool(std::uint64_t runs)>& go_on);
 
 }  // namespace brokerscope::sim

@@ -3,6 +3,7 @@
 #include "core/base/assert.h"
 #include "sim/platform/crew.h"
 #include "sim/scenario/fault_models.h"
+#include "sim/scenario/guarantees.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/write/writer.h"
 #include "sim/search/fault_search/aimed_attempt.h"
@@ -190,11 +191,12 @@ FaultsTried SearchSpace::tried_in(const SearchRun& searched, std::uint64_t seed,
 std::string SearchSpace::survey_in_worker(const FaultPlan& plan) const {
     StepSurvey survey;
     const SearchRun searched = execute(plan, scenario_.seed, &survey, {});
-    if (!searched.run->boot_error().empty())
-        return fmt::format("{}the cluster was not up by time 0: {}", survey_error,
-                           searched.run->boot_error());
+    if (!searched.run->error().empty())
+        return fmt::format("{}{}", survey_error, searched.run->error());
     if (searched.faults.size() < plan.size()) survey.clear();
-    std::string text = fmt::format("{} {}", searched.run->inputs(), to_words(survey));
+    const bool sends_fail = plan.empty() && has_failed_sends(searched.run->report());
+    std::string text =
+        fmt::format("{:d} {} {}", sends_fail, searched.run->inputs(), to_words(survey));
     for (const std::string& client : searched.stopped) text += ' ' + client;
     return text;
 }
@@ -238,11 +240,15 @@ std::expected<SearchSpace, std::string> SearchSpace::survey(
     std::uint64_t inputs_most = 0;
     // Slower traffic must not fail the scenario by itself, as it can with a short retention.
     bool may_spread = false;
+    bool sends_fail_anyway = false;
     std::string error;
     const auto note = [&](const PieceDone& done) {
         std::istringstream in(done.text);
         std::uint64_t inputs = 0;
-        if (done.piece == plans.size()) in >> may_spread;
+        bool flag = false;
+        in >> flag;
+        if (done.piece == plans.size()) may_spread = flag;
+        if (done.piece == 0) sends_fail_anyway = flag;
         in >> inputs;
         inputs_most = std::max(inputs_most, inputs);
         if (done.piece < plans.size())
@@ -266,6 +272,13 @@ std::expected<SearchSpace, std::string> SearchSpace::survey(
             return error.empty();
         });
     if (!error.empty()) return std::unexpected(error);
+    // Sends that fail only under an added fault are a matter of availability, not of delivery.
+    if (!sends_fail_anyway && !scenario::lists(space.scenario_.expect, "failed")) {
+        space.scenario_.expect.counts.push_back(
+            {"failed", "", {scenario::Comparison::Relation::at_least, 0}});
+        space.text_ = text_without_faults(space.scenario_, {});
+        space.read_back_ = load_searched(space.with_faults(space.text_, {}), space.scenario_.seed);
+    }
     space.plans_.aim(surveys);
     space.inputs_max_ = (inputs_most * 100) + 20'000'000;
     if (has_storms) space.prepare_storms(may_spread);

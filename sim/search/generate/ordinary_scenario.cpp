@@ -40,7 +40,7 @@ public:
                 faults.empty() ? "faults:\n" : faults);
         return fmt::format(
             "scenario: random-{0}\ntitle: Ordinary scenario {0}\nseed: {0}\n"
-            "{1}{2}{3}expect: {{}}\n",
+            "{1}{2}{3}expect: {{guarantee: none}}\n",
             seed_, cluster, clients, faults);
     }
 
@@ -462,7 +462,9 @@ private:
             "sink: {sqlite: payments, inbox: insert-first, ttl: 2s}",
             "sink: {sqlite: payments, inbox: check-first}"};
         if (dice_.chance(30)) {
-            process.add(dice_.pick(sinks));
+            // Clients that name the same database would share its inbox.
+            std::string sink = dice_.pick(sinks);
+            process.add(sink.insert(sink.find("payments"), client.family + "-"));
             has_sink = true;
         }
         if (dice_.chance(10)) process.add(write_failure());

@@ -69,6 +69,8 @@ std::string search_html(const ScenarioTally& tally, std::size_t number, const Sp
                             finding.seeds.front(), page_text(what), page_text(finding.example)) +
                 "\n";
     }
+    for (const std::string& sentence : gap_sentences(tally, say.language()))
+        text += fmt::format("<p>{}</p>\n", page_text(sentence));
     for (const std::string& sentence : coverage_sentences(tally, say.language()))
         text += fmt::format("<p>{}</p>\n", page_text(sentence));
     const CoverageTable table = coverage_table(tally.coverage.tried, say.language());
@@ -88,6 +90,7 @@ std::string to_html(const Tally& tally, std::string_view language) {
     const Speech say(language);
     std::string text = fmt::format(R"(<!DOCTYPE html>
 <html lang="{}"><head><meta charset="utf-8">
+<meta name="generator" content="Brokerscope">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{}</title><style>{}</style></head><body>
 )",

@@ -1,5 +1,6 @@
 #include "sim/search/sweep/search_coverage.h"
 
+#include "sim/language/plural.h"
 #include "sim/language/speech.h"
 #include "sim/search/sweep/step_kinds.h"
 
@@ -22,7 +23,7 @@ std::string with_commas(std::uint64_t number) {
 std::string exhaustive_sentence(const ScenarioTally& tally, std::uint64_t seed, const Speech& say) {
     const FaultSearchPlan& plan = tally.search;
     if (single_faults_tried(tally) < plan.single_faults ||
-        tally.verdict() != SweepVerdict::as_expected)
+        tally.verdict() > SweepVerdict::not_ensured)
         return say("Tried {0} of {1} single faults, at {2} steps, with seed {3}.",
                    with_commas(single_faults_tried(tally)), with_commas(plan.single_faults),
                    with_commas(plan.protocol_steps), seed);
@@ -37,9 +38,12 @@ std::string storm_sentence(const ScenarioTally& tally, const Speech& say) {
     const FaultsTried& tried = tally.coverage.tried;
     if (tally.search.exhaustive_seed)
         return say("Ran {} runs, and none with several faults.", with_commas(tried.runs));
-    if (tried.storms == 0) return say("Ran no storms.");
-    std::string text = say("Ran {0} storm{2} with {1} faults", with_commas(tried.storms),
-                           with_commas(tried.storm_faults), tried.storms == 1 ? "" : "s");
+    if (tried.storms == 0) return say("No run had several faults.");
+    std::string text = with_count(
+        say,
+        msgs("Ran {storms} storm with {faults} faults", "Ran {storms} storms with {faults} faults"),
+        static_cast<std::int64_t>(tried.storms),
+        {{"storms", with_commas(tried.storms)}, {"faults", with_commas(tried.storm_faults)}});
     if (tally.search.spread_seconds > 0)
         text += say(", and spread the records over {} s in them", tally.search.spread_seconds);
     return text += say(".");
@@ -141,6 +145,17 @@ std::uint64_t single_faults_tried(const ScenarioTally& tally) {
     return std::min(tally.coverage.tried.single_faults, tally.search.single_faults);
 }
 
+std::vector<std::string> gap_sentences(const ScenarioTally& tally, std::string_view language) {
+    const Speech say(language);
+    std::vector<std::string> sentences;
+    for (const SearchedGuarantee& one : tally.search.guarantees)
+        if (!one.because.empty())
+            sentences.push_back(
+                say("The settings do not ensure {0}, because {1}.", one.title(),
+                    in_words({.because = one.because, .subject = one.subject}, language)));
+    return sentences;
+}
+
 std::vector<std::string> coverage_sentences(const ScenarioTally& tally, std::string_view language) {
     const Speech say(language);
     const FaultsTried& tried = tally.coverage.tried;
@@ -150,9 +165,13 @@ std::vector<std::string> coverage_sentences(const ScenarioTally& tally, std::str
     const std::optional<std::uint64_t> seed = tally.search.exhaustive_seed;
     return {
         seed ? exhaustive_sentence(tally, *seed, say)
-             : say("Tried {0} of {1} single faults, and {2} sequence{3}.",
-                   with_commas(single_faults_tried(tally)), with_commas(tally.search.single_faults),
-                   with_commas(tried.sequences), tried.sequences == 1 ? "" : "s"),
+             : with_count(say,
+                          msgs("Tried {tried} of {all} single faults, and {sequences} sequence.",
+                               "Tried {tried} of {all} single faults, and {sequences} sequences."),
+                          static_cast<std::int64_t>(tried.sequences),
+                          {{"tried", with_commas(single_faults_tried(tally))},
+                           {"all", with_commas(tally.search.single_faults)},
+                           {"sequences", with_commas(tried.sequences)}}),
         storm_sentence(tally, say), untried};
 }
 

@@ -11,6 +11,8 @@ std::uint64_t single_faults_tried(const ScenarioTally& tally);
 
 /// What was aimed, the storms, and what was never tried. Pre: it is the tally of a search.
 std::vector<std::string> coverage_sentences(const ScenarioTally& tally, std::string_view language);
+/// One for each guarantee that the settings leave a gap in.
+std::vector<std::string> gap_sentences(const ScenarioTally& tally, std::string_view language);
 
 /// Where the faults of a search hit: a row for each step of a topic and client, in the order of a
 /// record's way, and a column for each sort of fault that was tried.

@@ -2,6 +2,7 @@
 
 #include "sim/explain/rerun/minimize.h"
 #include "sim/platform/crew.h"
+#include "sim/scenario/guarantees.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/write/writer.h"
 #include "sim/search/sweep/later_faults.h"
@@ -291,15 +292,28 @@ std::string why_no_goal(const Examined& examined, const std::string& check, std:
 
 /// Only what belongs to `goal` is still expected.
 void expect_only(scenario::Expect& expect, const Symptom& goal) {
-    std::erase_if(expect.checks, [&](const auto& check) { return check.name != goal.name; });
-    if (goal.kind == Kind::found) {
-        using Relation = scenario::Comparison::Relation;
-        expect.checks = {{goal.name, "", {Relation::at_least, 1, {}}}};
+    using scenario::Guarantee;
+    using Relation = scenario::Comparison::Relation;
+    const bool is_check = std::ranges::count(check_names, goal.name) > 0;
+    const bool has_guarantee =
+        expect.guarantees != std::vector<scenario::ExpectedGuarantee>{{Guarantee::none}};
+    if (!is_check && goal.kind == Kind::broken) {
+        // A guarantee must fail for what it failed for, so what the scenario accepts stays.
+        for (auto* list : {&expect.checks, &expect.counts})
+            std::erase_if(*list, [](const auto& one) { return !one.must.holds(INT32_MAX, 1); });
+        for (scenario::ExpectedGuarantee& one : expect.guarantees)
+            if (to_string(one.name) != goal.name) one.name = Guarantee::none;
+    } else {
+        std::erase_if(expect.checks, [&](const auto& check) { return check.name != goal.name; });
+        if (goal.kind == Kind::found)
+            expect.checks = {{goal.name, "", {Relation::at_least, 1, {}}}};
+        else if (is_check && has_guarantee && expect.checks.empty())
+            expect.checks = {{goal.name, "", {}}};
+        expect.counts.clear();
+        expect.guarantees = {{Guarantee::none}};
     }
-    expect.counts.clear();
     expect.metrics.clear();
     expect.compare.clear();
-    std::erase_if(expect.guarantees, [&](const std::string& name) { return name != goal.name; });
     expect.reaches.clear();
 }
 

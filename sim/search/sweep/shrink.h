@@ -21,10 +21,12 @@ namespace brokerscope::sim {
 class Run;
 struct Report;
 
-/// Replaces parts of how candidates are run and judged. Both are called in worker processes.
+/// Replaces parts of how candidates are run and judged. All are called in worker processes.
 struct ShrinkHooks {
     /// The failure to keep, instead of a check. `expect` and the title then stay as they are.
     std::function<bool(const Report&)> fails;
+    /// Asked after `fails`: whether this candidate's failure is still the one to keep.
+    std::function<bool(const scenario::Scenario&)> has_same_cause;
     /// Finishes the run as `Run::finish` does, and returns how often it broke a rule of the
     /// caller's. No candidate may break it more often than the original.
     std::function<std::int64_t(Run&, const std::function<bool()>& go_on)> finish;

@@ -51,8 +51,15 @@ void explain_checks(const Report& report, RunOutcome& outcome) {
                                       scenario::to_string(row.expected)));
     if (names.empty())
         for (const GuaranteeRow& row : report.guarantees)
-            if (row.status == Status::violated)
-                add(row.name, guarantee_reason(row, report.account, "en"));
+            if (row.status == Status::violated) {
+                figures.push_back(guarantee_reason(row, report.account, "en"));
+                // Runs that lose records in different ways are different findings.
+                for (const GuaranteeRow::Cause& cause : row.causes)
+                    if (const std::string& name =
+                            cause.accepted_by.empty() ? row.name : cause.accepted_by;
+                        std::ranges::count(names, name) == 0)
+                        names.push_back(name);
+            }
     for (const std::string& kind : report.not_reached) add(kind, kind + " did not occur");
     outcome.what = join(names);
     outcome.example = join(figures);
@@ -107,9 +114,13 @@ SweepCoverage coverage_of(const Report& report) {
     for (const CheckRow& row : report.checks)
         count(row.name, row.promise.given && row.configured.given, row.status);
     for (const InvariantRow& row : report.invariants) count(row.name, !row.allowed, row.status);
+    // What the settings allow is no excuse in a run that breaks its guarantee.
+    const bool is_broken =
+        std::ranges::count(report.guarantees, Status::violated, &GuaranteeRow::status) > 0;
     for (const CheckRow& row : report.checks) {
         if (row.promise.given && row.configured.given) continue;
-        if (!row.promise.given && row.status == Status::violated && row.holds && row.is_asked)
+        if (!is_broken && !row.promise.given && row.status == Status::violated && row.holds &&
+            row.is_asked)
             coverage.allowed.try_emplace(row.name,
                                          RunsWithReason{1, report.seed, row.promise.because});
         const Promise& reason = row.configured.given ? row.promise : row.configured;
@@ -118,9 +129,20 @@ SweepCoverage coverage_of(const Report& report) {
                                               RunsWithReason{1, report.seed, reason.because});
     }
     // A named guarantee needs more than its checks do, such as handling failed sends.
-    for (const GuaranteeRow& row : report.guarantees)
-        if (!row.configured.given)
-            coverage.unguaranteed[row.name] = {1, report.seed, row.configured.because};
+    for (const GuaranteeRow& row : report.guarantees) {
+        if (!row.configured.given && !row.is_default)
+            coverage.unguaranteed[row.title()] = {1, report.seed, row.configured.because};
+        if (row.status != Status::held)
+            (row.status == Status::violated ? coverage.broken : coverage.left_open)[row.title()] = {
+                1, report.seed};
+    }
+    for (const CheckRow& row : report.checks)
+        if (row.expected && !row.holds)
+            (row.status == Status::not_judged
+                 ? coverage.left_open
+                 : coverage.broken)[SearchedGuarantee{row.name, row.scope.value_or("")}.title()] = {
+                1, report.seed};
+    coverage.with_failed_sends = has_failed_sends(report) ? 1 : 0;
     return coverage;
 }
 
@@ -128,7 +150,7 @@ std::string pack(const std::map<std::string, RunsWithReason>& table) {
     std::ostringstream out;
     out << ' ' << table.size();
     for (const auto& [name, row] : table)
-        out << ' ' << name << ' ' << row.runs << ' ' << row.first_seed << ' '
+        out << ' ' << std::quoted(name) << ' ' << row.runs << ' ' << row.first_seed << ' '
             << std::quoted(row.because);
     std::string text = out.str();
     std::ranges::replace(text, '\t', ' ');  // separates the parts of a result
@@ -138,16 +160,18 @@ std::string pack(const std::map<std::string, RunsWithReason>& table) {
 void unpack(std::istream& in, std::map<std::string, RunsWithReason>& table) {
     std::size_t size = 0;
     in >> size;
-    for (std::string name; size > 0 && in >> name; --size) {
+    for (std::string name; size > 0 && in >> std::quoted(name); --size) {
         RunsWithReason& row = table[name];
         in >> row.runs >> row.first_seed >> std::quoted(row.because);
     }
 }
 
 std::string pack(const SweepCoverage& coverage) {
-    std::string text = fmt::format("{} {} {} {}", coverage.runs, coverage.without_faults,
-                                   coverage.with_idle_fault, to_words(coverage.tried));
-    text += pack(coverage.allowed) + pack(coverage.unguaranteed);
+    std::string text =
+        fmt::format("{} {} {} {} {}", coverage.runs, coverage.without_faults,
+                    coverage.with_idle_fault, coverage.with_failed_sends, to_words(coverage.tried));
+    text += pack(coverage.allowed) + pack(coverage.unguaranteed) + pack(coverage.broken) +
+            pack(coverage.left_open);
     text += fmt::format(" {}", coverage.rare_states.size());
     for (const auto& [state, runs] : coverage.rare_states)
         text += fmt::format(" {} {}", state, runs);
@@ -159,10 +183,13 @@ std::string pack(const SweepCoverage& coverage) {
 SweepCoverage unpack_coverage(const std::string& text) {
     SweepCoverage coverage;
     std::istringstream in(text);
-    in >> coverage.runs >> coverage.without_faults >> coverage.with_idle_fault;
+    in >> coverage.runs >> coverage.without_faults >> coverage.with_idle_fault >>
+        coverage.with_failed_sends;
     coverage.tried = read_faults_tried(in);
     unpack(in, coverage.allowed);
     unpack(in, coverage.unguaranteed);
+    unpack(in, coverage.broken);
+    unpack(in, coverage.left_open);
     std::size_t states = 0;
     in >> states;
     for (std::string state; states-- > 0 && in >> state;) in >> coverage.rare_states[state];
@@ -172,11 +199,13 @@ SweepCoverage unpack_coverage(const std::string& text) {
     return coverage;
 }
 
-/// A result on its way from a worker: `fate struck \t coverage \t what \t example`.
+/// A result on its way from a worker. Tabs separate its parts, and only the last may contain one.
 std::string pack(const RunOutcome& outcome) {
     std::string text(1, static_cast<char>('0' + static_cast<int>(outcome.fate)));
     for (const bool struck : outcome.struck) text += struck ? '+' : '-';
-    return text + '\t' + pack(outcome.coverage) + '\t' + outcome.what + '\t' + outcome.example;
+    const auto& [id, headline, reason] = outcome.cause;
+    return fmt::format("{}\t{}\t{}\t{}\t{}\t{}\t{}", text, pack(outcome.coverage), id, headline,
+                       reason, outcome.what, outcome.example);
 }
 
 RunOutcome unpack(std::uint64_t seed, const PieceDone& done) {
@@ -186,15 +215,19 @@ RunOutcome unpack(std::uint64_t seed, const PieceDone& done) {
         outcome.what = done.text;
         return outcome;
     }
-    const std::size_t coverage = done.text.find('\t') + 1;
-    const std::size_t what = done.text.find('\t', coverage) + 1;
-    const std::size_t example = done.text.find('\t', what) + 1;
-    ASSERT(coverage > 1 && what > coverage && example > what, "a worker's result is cut");
-    outcome.fate = static_cast<Fate>(done.text[0] - '0');
-    for (std::size_t i = 1; i + 1 < coverage; ++i) outcome.struck.push_back(done.text[i] == '+');
-    outcome.coverage = unpack_coverage(done.text.substr(coverage, what - coverage - 1));
-    outcome.what = done.text.substr(what, example - what - 1);
-    outcome.example = done.text.substr(example);
+    std::string head, coverage;
+    std::string_view rest = done.text;
+    auto& [id, headline, reason] = outcome.cause;
+    for (std::string* part : {&head, &coverage, &id, &headline, &reason, &outcome.what}) {
+        const std::size_t tab = rest.find('\t');
+        ASSERT(tab != rest.npos, "a worker's result is cut");
+        *part = rest.substr(0, tab);
+        rest.remove_prefix(tab + 1);
+    }
+    outcome.example = rest;
+    outcome.fate = static_cast<Fate>(head.at(0) - '0');
+    for (const char struck : head.substr(1)) outcome.struck.push_back(struck == '+');
+    outcome.coverage = unpack_coverage(coverage);
     return outcome;
 }
 
@@ -245,6 +278,16 @@ SweptScenario swept_ordinary(std::string replay) {
     return swept;
 }
 
+bool has_failed_sends(const Report& report) {
+    return report.counts.alarms > 0 ||
+           std::ranges::any_of(report.effects, [](const EffectEntry& effect) {
+               return effect.sum[RecordEnd::failed].count +
+                          effect.sum[RecordEnd::abort_forced].count +
+                          effect.sum[RecordEnd::ignored].count >
+                      0;
+           });
+}
+
 RunOutcome outcome_of(const Report& report) {
     RunOutcome outcome{.seed = report.seed, .coverage = coverage_of(report)};
     for (const FaultRow& fault : report.faults) outcome.struck.push_back(!fault.vacuous());
@@ -271,25 +314,31 @@ RunOutcome outcome_of(const Report& report) {
     return outcome;
 }
 
-RunOutcome outcome_of(Run& run) {
-    if (!run.boot_error().empty())
-        return failed_run(run.scenario().seed, "the cluster was not up by time 0",
-                          run.boot_error());
+RunOutcome outcome_of(Run& run, const CauseLanguage& language) {
+    // Every worker may hold a trace at the same time, and that of a longer run takes gigabytes.
+    constexpr std::uint64_t traced_inputs_max = 1'000'000;
+    if (const std::size_t colon = run.error().find(": "); colon != std::string::npos)
+        return failed_run(run.scenario().seed, run.error().substr(0, colon),
+                          run.error().substr(colon + 2));
     const Report report = run.report();
     RunOutcome outcome = outcome_of(report);
     if (report.verdict == RunVerdict::incomplete)
         outcome.example = fmt::format("stopped after {} inputs, at {} s of virtual time",
                                       run.inputs(), run.now().ns / 1'000'000'000);
+    const bool is_harmed = report.verdict == RunVerdict::not_as_expected ||
+                           report.verdict == RunVerdict::invariant_broken;
+    if (language && is_harmed && run.inputs() <= traced_inputs_max)
+        outcome.cause = cause_of_failure(run.scenario(), *language);
     return outcome;
 }
 
 RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
-    if (scenario.judge) return scenario.judge(seed);
+    if (scenario.judge) return scenario.judge(seed, scenario.cause_language);
     auto own = scenario.with_seed(seed);
     if (!own) return failed_run(seed, "invalid scenario", own.error());
     Run run(std::move(*own), {.record = false});
     run.finish([&] { return scenario.inputs_max == 0 || run.inputs() < scenario.inputs_max; });
-    RunOutcome outcome = outcome_of(run);
+    RunOutcome outcome = outcome_of(run, scenario.cause_language);
     if (scenario.faults.empty()) outcome.struck.clear();
     return outcome;
 }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <expected>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,6 +16,9 @@
 namespace brokerscope::sim {
 
 class Run;
+
+/// The language in which the cause of each failure is told. Nothing: no cause is looked for.
+using CauseLanguage = std::optional<std::string>;
 
 /// One scenario of a sweep: loaded once, then run with every seed.
 struct SweptScenario {
@@ -27,8 +31,9 @@ struct SweptScenario {
     /// Inputs after which a run is given up as endless; 0: never.
     std::uint64_t inputs_max = 0;
     /// Of a fault search: runs a seed with its added faults, instead of `with_seed`.
-    std::function<RunOutcome(std::uint64_t seed)> judge;
+    std::function<RunOutcome(std::uint64_t seed, const CauseLanguage&)> judge;
     FaultSearchPlan search;
+    CauseLanguage cause_language = {};
 };
 
 SweptScenario swept(scenario::Scenario scenario, std::string name, std::string replay);
@@ -39,8 +44,10 @@ SweptScenario swept_ordinary(std::string replay);
 std::string sweep_content(std::string_view text);
 
 /// How a run went, after it has ended or was given up.
-RunOutcome outcome_of(Run& run);
+RunOutcome outcome_of(Run& run, const CauseLanguage& language = {});
 RunOutcome outcome_of(const Report& report);
+/// Did an application give up on a record because its send failed?
+bool has_failed_sends(const Report& report);
 
 /// Runs it and says how it went, in one process and without a trace.
 RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed);

@@ -24,7 +24,7 @@ Examined examine(std::string_view text, std::uint64_t inputs_max, const ShrinkHo
         examined.breaches = hooks.finish(run, go_on);
     else
         run.finish(go_on);
-    if (!run.has_ended() || !run.boot_error().empty()) return examined;
+    if (!run.has_ended() || !run.error().empty()) return examined;
     examined.is_valid = true;
     examined.inputs = run.inputs();
     const Report report = run.report();
@@ -41,9 +41,14 @@ Examined examine(std::string_view text, std::uint64_t inputs_max, const ShrinkHo
                 {row.holds ? Symptom::Kind::found : Symptom::Kind::broken, row.name});
     }
     for (const GuaranteeRow& row : report.guarantees)
-        if (row.status == Status::violated)
+        if (row.status == Status::violated) {
+            for (const GuaranteeRow::Cause& cause : row.causes)
+                if (std::ranges::count(check_names, cause.accepted_by) > 0)
+                    examined.symptoms.push_back({Symptom::Kind::broken, cause.accepted_by});
             examined.symptoms.push_back({Symptom::Kind::broken, row.name});
-    if (hooks.fails && hooks.fails(report))
+        }
+    if (hooks.fails && hooks.fails(report) &&
+        (!hooks.has_same_cause || hooks.has_same_cause(run.scenario())))
         examined.symptoms.push_back({Symptom::Kind::watched, {}});
     std::ranges::stable_sort(examined.symptoms, {}, &Symptom::kind);
     return examined;

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -14,16 +16,17 @@ void keep_first(std::vector<std::uint64_t>& seeds, const std::vector<std::uint64
     if (seeds.size() > ScenarioTally::seeds_kept) seeds.resize(ScenarioTally::seeds_kept);
 }
 
-void add_finding(std::map<std::string, Finding>& findings, const std::string& what,
-                 const Finding& found) {
-    const auto [at, is_new] = findings.try_emplace(what, found);
+/// Whichever is added first, the sum keeps the words of the lowest seed.
+template <class Entry>
+void add_entry(std::map<std::string, Entry>& entries, const std::string& key, Entry more,
+               auto finding_of) {
+    const auto [at, is_new] = entries.try_emplace(key, more);
     if (is_new) return;
-    if (found.seeds.front() < at->second.seeds.front()) {
-        at->second.example = found.example;
-        at->second.saved = found.saved;
-    }
-    at->second.runs += found.runs;
-    keep_first(at->second.seeds, found.seeds);
+    Finding& sum = std::invoke(finding_of, at->second);
+    const Finding& added = std::invoke(finding_of, more);
+    if (added.seeds.front() < sum.seeds.front()) std::swap(at->second, more);
+    sum.runs += added.runs;
+    keep_first(sum.seeds, added.seeds);
 }
 
 void add_runs(std::map<std::string, RunsWithReason>& sum,
@@ -41,6 +44,7 @@ void add_runs(std::map<std::string, RunsWithReason>& sum,
 std::string_view to_string(SweepVerdict verdict) {
     switch (verdict) {
         case SweepVerdict::as_expected: return "as-expected";
+        case SweepVerdict::not_ensured: return "not-ensured";
         case SweepVerdict::vacuous: return "vacuous";
         case SweepVerdict::inconclusive: return "inconclusive";
         case SweepVerdict::not_as_expected: return "not-as-expected";
@@ -49,8 +53,17 @@ std::string_view to_string(SweepVerdict verdict) {
     UNREACHABLE("a verdict without a word");
 }
 
+std::string_view to_string(SearchResult result) {
+    constexpr std::array<std::string_view, 3> words{"holds", "not-ensured", "broken"};
+    return words.at(std::to_underlying(result));
+}
+
 std::string_view verdict_name(SweepVerdict verdict, bool lacks_shards) {
     return lacks_shards && verdict <= SweepVerdict::vacuous ? "incomplete" : to_string(verdict);
+}
+
+std::string cause_key(const std::string& what, const FailureCause& cause) {
+    return cause.id.empty() ? what : cause.id;
 }
 
 void SweepCoverage::add(const SweepCoverage& other) {
@@ -60,6 +73,9 @@ void SweepCoverage::add(const SweepCoverage& other) {
     tried.add(other.tried);
     add_runs(allowed, other.allowed);
     add_runs(unguaranteed, other.unguaranteed);
+    add_runs(broken, other.broken);
+    add_runs(left_open, other.left_open);
+    with_failed_sends += other.with_failed_sends;
     for (const auto& [state, reached] : other.rare_states) rare_states[state] += reached;
     for (const auto& [name, theirs] : other.checks) {
         Enforcement& own = checks[name];
@@ -75,8 +91,11 @@ void ScenarioTally::add(const RunOutcome& outcome) {
     ASSERT(outcome.struck.size() <= faults.size(), "a fault that the scenario does not have");
     for (std::size_t i = 0; i < outcome.struck.size(); ++i)
         if (outcome.struck[i]) ++faults[i].struck_in;
-    if (is_failure(outcome.fate))
-        add_finding(findings, outcome.what, {outcome.fate, outcome.example, 1, {outcome.seed}});
+    if (!is_failure(outcome.fate)) return;
+    const Finding finding{outcome.fate, outcome.example, 1, {outcome.seed}};
+    add_entry(findings, outcome.what, finding, std::identity{});
+    add_entry(causes, cause_key(outcome.what, outcome.cause),
+              {finding, outcome.what, outcome.cause}, &FoundCause::finding);
 }
 
 void ScenarioTally::add(const ScenarioTally& other) {
@@ -86,7 +105,10 @@ void ScenarioTally::add(const ScenarioTally& other) {
     for (std::size_t i = 0; i < fates.size(); ++i) fates[i] += other.fates[i];
     for (std::size_t i = 0; i < faults.size(); ++i)
         faults[i].struck_in += other.faults[i].struck_in;
-    for (const auto& [what, finding] : other.findings) add_finding(findings, what, finding);
+    for (const auto& [what, finding] : other.findings)
+        add_entry(findings, what, finding, std::identity{});
+    for (const auto& [key, found] : other.causes)
+        add_entry(causes, key, found, &FoundCause::finding);
     for (const SeedSplit& split : other.splits) add_split(split);
     coverage.add(other.coverage);
 }
@@ -113,6 +135,13 @@ bool ScenarioTally::added_no_fault() const {
     return !search.models.empty() && seeds.count() > 0 && coverage.tried.runs_with_faults == 0;
 }
 
+SearchResult ScenarioTally::result_of(const SearchedGuarantee& guarantee) const {
+    if (coverage.broken.contains(guarantee.title())) return SearchResult::broken;
+    const bool is_tested =
+        coverage.runs > 0 && !added_no_fault() && !coverage.left_open.contains(guarantee.title());
+    return is_tested && guarantee.because.empty() ? SearchResult::holds : SearchResult::not_ensured;
+}
+
 SweepVerdict ScenarioTally::verdict() const {
     const auto has = [&](Fate fate) { return fates[static_cast<std::size_t>(fate)] > 0; };
     if (has(Fate::died) || has(Fate::invariant_broken)) return SweepVerdict::invariant_broken;
@@ -121,7 +150,10 @@ SweepVerdict ScenarioTally::verdict() const {
     if (added_no_fault()) return SweepVerdict::vacuous;
     const bool is_idle =
         std::ranges::any_of(faults, [](const auto& f) { return f.struck_in == 0; });
-    return seeds.count() > 0 && is_idle ? SweepVerdict::vacuous : SweepVerdict::as_expected;
+    if (seeds.count() > 0 && is_idle) return SweepVerdict::vacuous;
+    const bool has_gap = std::ranges::any_of(
+        search.guarantees, [](const SearchedGuarantee& one) { return !one.because.empty(); });
+    return has_gap ? SweepVerdict::not_ensured : SweepVerdict::as_expected;
 }
 
 std::string ScenarioTally::replay_of(std::uint64_t seed) const {

@@ -1,10 +1,11 @@
 #pragma once
 // What came of many runs of the same scenarios: counts by verdict, which faults struck at all, and
-// every kind of failure with its first seeds. Its size does not grow with the number of runs.
+// every kind and cause of failure with its first seeds. Its size does not grow with the runs.
 //
 // Tallies add up: those of a sweep that is continued, and those of several machines. Whatever the
 // order in which runs are told, the sum is the same.
 
+#include "sim/search/sweep/failure_cause.h"
 #include "sim/search/sweep/faults_tried.h"
 #include "sim/search/sweep/seeds.h"
 #include "sim/tell/report/report_text.h"
@@ -62,6 +63,9 @@ struct SweepCoverage {
     std::map<std::string, RunsWithReason> allowed = {};
     /// By check that is expected to find nothing: the runs in which it was not guaranteed.
     std::map<std::string, RunsWithReason> unguaranteed = {};
+    /// By guarantee or expected check: the runs that violated it, and those that left it open.
+    std::map<std::string, RunsWithReason> broken = {}, left_open = {};
+    std::uint64_t with_failed_sends = 0;
 
     void add(const SweepCoverage& other);
     friend bool operator==(const SweepCoverage&, const SweepCoverage&) = default;
@@ -74,11 +78,13 @@ struct RunOutcome {
     std::string example;       ///< the same with its figures
     std::vector<bool> struck;  ///< by fault: did it do anything
     SweepCoverage coverage;    ///< of this one run
+    FailureCause cause = {};
 };
 
 /// A verdict for a sweep of one scenario, or of all: the worst that applies.
 enum class SweepVerdict : std::uint8_t {
     as_expected,
+    not_ensured,  ///< no run of a search failed, but the settings leave a gap
     vacuous,
     inconclusive,
     not_as_expected,
@@ -95,6 +101,17 @@ struct Finding {
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 
+/// The runs with one cause. If that is not known, those with the same `what`.
+struct FoundCause {
+    Finding finding;
+    std::string what;    ///< of the first seed
+    FailureCause cause;  ///< in the words of the first seed
+    friend bool operator==(const FoundCause&, const FoundCause&) = default;
+};
+
+/// Its key in `ScenarioTally::causes`.
+std::string cause_key(const std::string& what, const FailureCause& cause);
+
 struct SweptFault {
     std::string name;             ///< `0 lose`: its place in the file, and what it does
     std::uint64_t struck_in = 0;  ///< runs
@@ -108,6 +125,22 @@ struct SeedSplit {
     friend bool operator==(const SeedSplit&, const SeedSplit&) = default;
 };
 
+/// A guarantee, or a check that must find nothing, that a search is to test.
+struct SearchedGuarantee {
+    std::string name;
+    std::string scope = {};
+    /// Why the settings do not ensure it under the searched models, as in `Promise`; or empty.
+    std::string because = {}, subject = {};
+    std::string accepted_by = {};  ///< the check whose expectation accepts that gap
+
+    std::string title() const { return scope.empty() ? name : name + " (" + scope + ")"; }
+    friend bool operator==(const SearchedGuarantee&, const SearchedGuarantee&) = default;
+};
+
+/// The worst comes last.
+enum class SearchResult : std::uint8_t { holds, not_ensured, broken };
+std::string_view to_string(SearchResult result);
+
 /// What a sweep with `--faults` set out to try.
 struct FaultSearchPlan {
     std::vector<std::string> models;  ///< empty: the sweep adds no faults
@@ -119,6 +152,7 @@ struct FaultSearchPlan {
     std::int64_t spread_seconds = 0;  ///< over which storms send the records; 0: as written
     std::optional<std::uint64_t> exhaustive_seed = {};
     std::vector<std::string> expected = {};  ///< the names of guarantees and checks
+    std::vector<SearchedGuarantee> guarantees = {};
     friend bool operator==(const FaultSearchPlan&, const FaultSearchPlan&) = default;
 };
 
@@ -136,6 +170,8 @@ struct ScenarioTally {
     std::vector<SeedSplit> splits;  ///< of sharded sweeps, so that `merge` can tell what is missing
     SweepCoverage coverage;
     FaultSearchPlan search;
+    /// The same runs as in `findings`. Empty in the results of earlier releases.
+    std::map<std::string, FoundCause> causes = {};
 
     void add(const RunOutcome& outcome);
     /// Pre: the same scenario, and no seed that both have.
@@ -146,6 +182,7 @@ struct ScenarioTally {
     std::uint64_t failures() const;
     /// Whether faults were to be added and none could be.
     bool added_no_fault() const;
+    SearchResult result_of(const SearchedGuarantee& guarantee) const;
     SweepVerdict verdict() const;
     std::string replay_of(std::uint64_t seed) const;
     friend bool operator==(const ScenarioTally&, const ScenarioTally&) = default;
@@ -178,7 +215,7 @@ std::string to_json(const Tally& tally);
 std::expected<Tally, std::string> read_tally(std::string_view json);
 /// A test case a scenario, as CI servers read it.
 std::string to_junit(const Tally& tally);
-/// For people: counts by verdict, each kind of failure with its seeds and the line that replays it.
+/// For people: the result, each cause with the command that explains it, and what was tried.
 std::string to_text(const Tally& tally, bool colour, bool verbose,
                     std::string_view language = "en");
 

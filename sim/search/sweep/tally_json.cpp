@@ -17,7 +17,9 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr std::array reason_tables{std::pair("allowed", &SweepCoverage::allowed),
-                                   std::pair("unguaranteed", &SweepCoverage::unguaranteed)};
+                                   std::pair("unguaranteed", &SweepCoverage::unguaranteed),
+                                   std::pair("broken", &SweepCoverage::broken),
+                                   std::pair("left_open", &SweepCoverage::left_open)};
 
 constexpr std::array plan_counts{std::pair("default_seeds", &FaultSearchPlan::default_seeds),
                                  std::pair("possible_faults", &FaultSearchPlan::single_faults),
@@ -109,6 +111,46 @@ void add_search_coverage(std::span<const ScenarioTally> scenarios, Json& json) {
     coverage["never_tried"] = never_tried(tried);
 }
 
+/// The worst result of each guarantee among `scenarios`, and in how many runs sends failed.
+void add_results(std::span<const ScenarioTally> scenarios, Json& json) {
+    std::vector<std::pair<const SearchedGuarantee*, SearchResult>> results;
+    std::uint64_t with_failed_sends = 0;
+    for (const ScenarioTally& scenario : scenarios) {
+        with_failed_sends += scenario.coverage.with_failed_sends;
+        for (const SearchedGuarantee& one : scenario.search.guarantees) {
+            const auto known = std::ranges::find(
+                results, one.title(), [](const auto& row) { return row.first->title(); });
+            if (known == results.end())
+                results.emplace_back(&one, scenario.result_of(one));
+            else if (scenario.result_of(one) > known->second)
+                *known = {&one, scenario.result_of(one)};
+        }
+    }
+    json["guarantees"] = Json::array();
+    for (const auto& [one, result] : results) {
+        Json row{{"name", one->name}, {"result", to_string(result)}};
+        if (!one->scope.empty()) row["scope"] = one->scope;
+        if (!one->because.empty())
+            row["gap"] = {{"because", one->because},
+                          {"subject", one->subject},
+                          {"accepted_by", one->accepted_by}};
+        json["guarantees"].push_back(std::move(row));
+    }
+    json["availability"] = {{"runs_with_failed_sends", with_failed_sends}};
+}
+
+/// Files of release 0.4.0 and earlier have none.
+void read_results(const Json& json, ScenarioTally& tally) {
+    if (!json.contains("availability")) return;
+    json.at("availability").at("runs_with_failed_sends").get_to(tally.coverage.with_failed_sends);
+    for (const Json& row : json.at("guarantees")) {
+        const Json gap = row.value("gap", Json::object());
+        tally.search.guarantees.push_back({row.at("name").get<std::string>(),
+                                           row.value("scope", ""), gap.value("because", ""),
+                                           gap.value("subject", ""), gap.value("accepted_by", "")});
+    }
+}
+
 void read_fault_search(const Json& json, FaultSearchPlan& search, FaultsTried& tried) {
     json.at("models").get_to(search.models);
     json.at("aimed_seeds").get_to(search.aimed_seeds);
@@ -133,6 +175,17 @@ void read_fault_search(const Json& json, FaultSearchPlan& search, FaultsTried& t
     }
 }
 
+Json json_of(const ScenarioTally& tally, const std::string& what, const Finding& finding) {
+    Json json{{"what", what},
+              {"verdict", fate_names[static_cast<std::size_t>(finding.fate)]},
+              {"example", finding.example},
+              {"runs", finding.runs},
+              {"seeds", finding.seeds},
+              {"replay", tally.replay_of(finding.seeds.front())}};
+    if (!finding.saved.empty()) json["saved"] = finding.saved;
+    return json;
+}
+
 Json json_of(const ScenarioTally& tally, bool lacks_shards) {
     Json json;
     json["name"] = tally.name;
@@ -147,18 +200,19 @@ Json json_of(const ScenarioTally& tally, bool lacks_shards) {
              {"shards", split.shards}});
     for (std::size_t i = 0; i < fate_names.size(); ++i)
         json["counts"][std::string(fate_names[i])] = tally.fates[i];
+    add_results({&tally, 1}, json);
     json["faults"] = Json::array();
     for (const SweptFault& fault : tally.faults)
         json["faults"].push_back({{"fault", fault.name}, {"struck", fault.struck_in}});
     json["findings"] = Json::array();
-    for (const auto& [what, finding] : tally.findings) {
-        json["findings"].push_back({{"what", what},
-                                    {"verdict", fate_names[static_cast<std::size_t>(finding.fate)]},
-                                    {"example", finding.example},
-                                    {"runs", finding.runs},
-                                    {"seeds", finding.seeds},
-                                    {"replay", tally.replay_of(finding.seeds.front())}});
-        if (!finding.saved.empty()) json["findings"].back()["saved"] = finding.saved;
+    for (const auto& [what, finding] : tally.findings)
+        json["findings"].push_back(json_of(tally, what, finding));
+    for (const auto& [key, found] : tally.causes) {
+        Json item{{"id", found.cause.id},
+                  {"headline", found.cause.headline},
+                  {"cause", found.cause.reason}};
+        item.update(json_of(tally, found.what, found.finding));
+        json["causes"].push_back(std::move(item));
     }
     json["coverage"] = json_of(tally.coverage);
     add_search_coverage({&tally, 1}, json);
@@ -171,6 +225,14 @@ Fate fate_named(const std::string& name) {
     const auto at = std::ranges::find(fate_names, name);
     return at == fate_names.end() ? Fate::not_as_expected
                                   : static_cast<Fate>(at - fate_names.begin());
+}
+
+Finding read_finding(const Json& item) {
+    return {.fate = fate_named(item.at("verdict").get<std::string>()),
+            .example = item.at("example").get<std::string>(),
+            .runs = item.at("runs").get<std::uint64_t>(),
+            .seeds = item.at("seeds").get<std::vector<std::uint64_t>>(),
+            .saved = item.value("saved", std::string())};
 }
 
 ScenarioTally scenario_of(const Json& json) {
@@ -195,17 +257,21 @@ ScenarioTally scenario_of(const Json& json) {
     if (json.contains("coverage")) tally.coverage = coverage_from(json.at("coverage"));
     if (json.contains("fault_search"))
         read_fault_search(json.at("fault_search"), tally.search, tally.coverage.tried);
+    read_results(json, tally);
     for (const Json& fault : json.at("faults"))
         tally.faults.push_back(
             {fault.at("fault").get<std::string>(), fault.at("struck").get<std::uint64_t>()});
-    for (const Json& item : json.at("findings")) {
-        Finding finding{.fate = fate_named(item.at("verdict").get<std::string>()),
-                        .example = item.at("example").get<std::string>(),
-                        .runs = item.at("runs").get<std::uint64_t>(),
-                        .seeds = item.at("seeds").get<std::vector<std::uint64_t>>(),
-                        .saved = item.value("saved", std::string())};
-        if (!finding.seeds.empty())
+    for (const Json& item : json.at("findings"))
+        if (Finding finding = read_finding(item); !finding.seeds.empty())
             tally.findings.emplace(item.at("what").get<std::string>(), std::move(finding));
+    for (const Json& item : json.value("causes", Json::array())) {
+        const FoundCause found{
+            read_finding(item),
+            item.at("what").get<std::string>(),
+            {item.at("id").get<std::string>(), item.at("headline").get<std::string>(),
+             item.at("cause").get<std::string>()}};
+        if (!found.finding.seeds.empty())
+            tally.causes.emplace(cause_key(found.what, found.cause), found);
     }
     return tally;
 }
@@ -218,6 +284,7 @@ std::string to_json(const Tally& tally) {
     json["verdict"] = verdict_name(tally.verdict(), tally.lacks_shards());
     json["runs"] = tally.runs();
     json["failures"] = tally.failures();
+    add_results(tally.scenarios, json);
     add_search_coverage(tally.scenarios, json);
     json["scenarios"] = Json::array();
     for (const ScenarioTally& scenario : tally.scenarios)

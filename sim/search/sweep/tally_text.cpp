@@ -3,7 +3,9 @@
 
 #include "core/base/printable.h"
 #include "sim/judge/metrics/rare_states.h"
+#include "sim/language/plural.h"
 #include "sim/scenario/check_table.h"
+#include "sim/search/sweep/cause_text.h"
 #include "sim/search/sweep/search_coverage.h"
 #include "sim/search/sweep/step_kinds.h"
 #include "sim/tell/report/junit_text.h"
@@ -13,6 +15,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -24,11 +27,11 @@ std::string reason_text(const RunsWithReason& row, const Speech& say) {
 }
 
 std::string runs_text(std::uint64_t count, const Speech& say) {
-    return say(count == 1 ? msg("{} run") : msg("{} runs"), count);
+    return with_count(say, msgs("{n} run", "{n} runs"), static_cast<std::int64_t>(count));
 }
 
 std::string faults_text(std::uint64_t count, const Speech& say) {
-    return say(count == 1 ? msg("{} fault") : msg("{} faults"), count);
+    return with_count(say, msgs("{n} fault", "{n} faults"), static_cast<std::int64_t>(count));
 }
 
 std::string words_of(const std::vector<std::uint64_t>& seeds, std::uint64_t runs,
@@ -49,7 +52,71 @@ std::vector<const std::pair<const std::string, Finding>*> by_weight(const Scenar
     return list;
 }
 
-std::string explain(const ScenarioTally& tally, const Speech& say) {
+/// Entries of `expect` that accept any number, for checks that spaces separate.
+std::string unlimited(std::string_view checks) {
+    std::string text;
+    for (const auto check : std::views::split(checks, ' '))
+        text += fmt::format(R"({}{}: ">= 0")", text.empty() ? "" : ", ",
+                            std::string_view(check.begin(), check.end()));
+    return text;
+}
+
+/// One line for each guarantee of a search.
+std::string describe_results(const ScenarioTally& tally, const Speech& say) {
+    std::string text;
+    const std::uint64_t runs = tally.seeds.count();
+    std::vector<std::string> accepted;
+    for (const std::string& name : tally.search.expected)
+        if (tally.coverage.allowed.contains(name)) accepted.push_back(core::printable(name));
+    for (const SearchedGuarantee& one : tally.search.guarantees) {
+        const std::string title = core::printable(one.title());
+        const auto open = tally.coverage.left_open.find(one.title());
+        const SearchResult result = tally.result_of(one);
+        if (result == SearchResult::holds && !accepted.empty())
+            text += say("  {0} holds, except for what the scenario expects of {1}.\n", title,
+                        fmt::format("{}", fmt::join(accepted, ", ")));
+        else if (result == SearchResult::holds)
+            text += say("  {} holds.\n", title);
+        else if (result == SearchResult::broken)
+            text += say("  {0} is broken in {1} of {2}.\n", title,
+                        tally.coverage.broken.at(one.title()).runs, runs_text(runs, say));
+        else if (open != tally.coverage.left_open.end())
+            text += say("  {0} is not ensured: it could not be judged in {1} of {2}.\n", title,
+                        open->second.runs, runs_text(runs, say));
+        else if (!one.because.empty())
+            text +=
+                say("  {0} is not ensured: no run broke it, but {1}.\n"
+                    "    To accept that, add {2} to expect.\n",
+                    title,
+                    core::printable(
+                        in_words({.because = one.because, .subject = one.subject}, say.language())),
+                    core::printable(unlimited(one.accepted_by)));
+    }
+    if (tally.coverage.with_failed_sends > 0)
+        text += say("  Sends failed in {0} of {1}.\n", tally.coverage.with_failed_sends,
+                    runs_text(runs, say));
+    else if (!tally.search.guarantees.empty())
+        text += say("  No send failed.\n");
+    return text;
+}
+
+/// How many runs failed, unless the result of a guarantee says so.
+std::string describe_failures(const ScenarioTally& tally, const Speech& say) {
+    const std::uint64_t failures = tally.failures();
+    const bool is_said = std::ranges::any_of(tally.search.guarantees, [&](const auto& one) {
+        const auto broken = tally.coverage.broken.find(one.title());
+        return failures == (broken == tally.coverage.broken.end() ? 0 : broken->second.runs);
+    });
+    if (is_said) return "";
+    if (failures == 0) return say("  No run failed.\n");
+    return with_count(say,
+                      msgs("  {failed} of {n} run failed.\n", "  {failed} of {n} runs failed.\n"),
+                      static_cast<std::int64_t>(tally.seeds.count()),
+                      {{"failed", static_cast<std::int64_t>(failures)}});
+}
+
+/// The failures by the checks that they broke.
+std::string describe_findings(const ScenarioTally& tally, const Speech& say) {
     std::string text;
     for (const auto* entry : by_weight(tally)) {
         const auto& [what, finding] = *entry;
@@ -61,6 +128,13 @@ std::string explain(const ScenarioTally& tally, const Speech& say) {
         if (!finding.saved.empty())
             text += say("      minimized: {}\n", core::printable(finding.saved));
     }
+    return text;
+}
+
+std::string explain(const ScenarioTally& tally, bool verbose, const Speech& say) {
+    std::string text =
+        describe_failures(tally, say) + describe_results(tally, say) + describe_causes(tally, say);
+    if (verbose || tally.causes.empty()) text += describe_findings(tally, say);
     if (tally.verdict() != SweepVerdict::vacuous) return text;
     if (tally.added_no_fault())
         text += say("    no fault was added, so these runs tested no failure\n");
@@ -179,27 +253,30 @@ std::string describe_rare_states(const SweepCoverage& coverage, const Speech& sa
 }
 
 /// Violations that did not fail their runs, in the order of a report.
-std::string describe_allowed(const SweepCoverage& coverage, const Speech& say) {
+std::string describe_allowed(const SweepCoverage& coverage, bool verbose, const Speech& say) {
     std::string text;
     for (const CheckInfo& check : check_table) {
         const auto found = coverage.allowed.find(std::string(check.name));
         if (found == coverage.allowed.end()) continue;
         const RunsWithReason& row = found->second;
-        text += say("  allowed: {0} in {1} of {2} ({3})\n      first with seed {4}: {5}\n",
-                    check.name, row.runs, runs_text(coverage.runs, say), check.counts,
-                    row.first_seed, reason_text(row, say));
+        text += !verbose
+                    ? say("  Allowed in {0}: {1}.\n", runs_text(row.runs, say), check.counts)
+                    : say("  allowed: {0} in {1} of {2} ({3})\n      first with seed {4}: {5}\n",
+                          check.name, row.runs, runs_text(coverage.runs, say), check.counts,
+                          row.first_seed, reason_text(row, say));
     }
     return text;
 }
 
-/// The rest of the verdict's line: the expected checks that could only have held by luck.
+/// The rest of the verdict's line: the expected checks that could only have held by luck. A search
+/// has a result for those instead.
 std::string describe_unguaranteed(const Tally& tally, const Speech& say) {
     std::string text;
     std::size_t more = 0;
     for (const ScenarioTally& scenario : tally.scenarios) {
         std::map<std::string, std::vector<std::string>> by_reason;
         for (const auto& [check, row] : scenario.coverage.unguaranteed)
-            if (row.runs == scenario.coverage.runs)
+            if (row.runs == scenario.coverage.runs && scenario.search.guarantees.empty())
                 by_reason[reason_text(row, say)].push_back(core::printable(check));
         if (!text.empty()) {
             if (!by_reason.empty()) ++more;
@@ -218,18 +295,18 @@ std::string describe_unguaranteed(const Tally& tally, const Speech& say) {
 
 std::string describe_coverage(const ScenarioTally& tally, bool is_alone, bool verbose,
                               const Speech& say) {
-    const bool with_table = is_alone || verbose;
     const SweepCoverage& coverage = tally.coverage;
     if (coverage.runs == 0) return "";
     std::string text;
-    if (with_table && coverage.runs != tally.seeds.count())
+    if ((is_alone || verbose) && coverage.runs != tally.seeds.count())
         text += say("  The following counts cover only {0} of the {1}.\n", coverage.runs,
                     runs_text(tally.seeds.count(), say));
-    if (with_table) text += enforcement_table(coverage, say) + describe_rare_states(coverage, say);
+    if (verbose) text += enforcement_table(coverage, say) + describe_rare_states(coverage, say);
     if (tried_no_fault(tally))
         return text + say("  No fault was tried: seeds do not add faults to a scenario.\n  {}\n",
                           fault_recipe(say));
-    if (tally.search.models.empty() || !tally.faults.empty())
+    if ((verbose || coverage.with_idle_fault > 0) &&
+        (tally.search.models.empty() || !tally.faults.empty()))
         text += say("  A fault had no effect in {0} of {1} ({2:.1f}%).\n", coverage.with_idle_fault,
                     runs_text(coverage.runs, say),
                     100.0 * static_cast<double>(coverage.with_idle_fault) /
@@ -269,10 +346,13 @@ std::vector<std::string> describe_missing_shards(const ScenarioTally& tally) {
                         shard_of(range.last, split.seeds, split.shards)});
         }
         const bool is_one = shards.count() == 1;
-        sentences.push_back(fmt::format(
-            "{} {} of {} {} missing or unfinished: no results for {} {}",
-            is_one ? "shard" : "shards", shards.text(), split.shards, is_one ? "is" : "are",
-            seeds.count() == 1 ? "seed" : "seeds", seeds.text()));
+        sentences.push_back(
+            fmt::format("{} unfinished: no results for {} {}",
+                        split.shards == 1
+                            ? "the sweep is"
+                            : fmt::format("{} {} of {} {} missing or", is_one ? "shard" : "shards",
+                                          shards.text(), split.shards, is_one ? "is" : "are"),
+                        seeds.count() == 1 ? "seed" : "seeds", seeds.text()));
     }
     return sentences;
 }
@@ -294,9 +374,9 @@ std::string to_text(const Tally& tally, bool colour, bool verbose, std::string_v
         text += say("{}  {}, seeds {}\n", core::printable(scenario.name),
                     runs_text(scenario.seeds.count(), say), scenario.seeds.text());
         for (std::size_t i = 0; i < fate_names.size(); ++i)
-            if (scenario.fates[i] > 0)
+            if (verbose && scenario.fates[i] > 0)
                 text += fmt::format("  {:<17} {:>8}\n", fate_names[i], scenario.fates[i]);
-        text += explain(scenario, say) + describe_allowed(scenario.coverage, say);
+        text += explain(scenario, verbose, say) + describe_allowed(scenario.coverage, verbose, say);
         text += describe_coverage(scenario, tally.scenarios.size() == 1, verbose, say);
     }
     if (tally.scenarios.size() > 1)
@@ -319,7 +399,7 @@ std::string to_junit(const Tally& tally) {
             continue;
         }
         ++failures;
-        std::string details = explain(scenario, Speech("en"));
+        std::string details = explain(scenario, true, Speech("en"));
         if (lacks_shards)
             for (const std::string& missing : describe_missing_shards(scenario))
                 details += fmt::format("    {}\n", missing);

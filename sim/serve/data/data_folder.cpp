@@ -1,8 +1,7 @@
 #include "sim/serve/data/data_folder.h"
 
 #include "sim/judge/trace/files/whole_file.h"
-#include "sim/serve/data/description.h"
-#include "sim/serve/data/real_disk.h"
+#include "sim/serve/data/identity.h"
 #include "sim/world/node/world.h"
 
 #include <fmt/format.h>
@@ -44,6 +43,7 @@ std::expected<std::shared_ptr<DataFolder>, std::string> DataFolder::open(
     Options options, const scenario::Cluster& cluster) {
     auto folder = std::make_shared<DataFolder>(std::move(options));
     auto done = folder->claim(cluster);
+    if (done) done = folder->identify();
     if (done) done = folder->inspect(cluster);
     if (!done)
         return std::unexpected(fmt::format("--data {}: {}.", folder->options_.path, done.error()));
@@ -69,9 +69,11 @@ std::expected<void, std::string> DataFolder::claim(const scenario::Cluster& clus
                 : std::strerror(errno));
     if (fs::space(path_, error).available < free_bytes_min)
         return std::unexpected("the disk is full. Free some space, and start again");
-    const auto has_files = [&](const auto& node) { return fs::exists(path_ / node.id, error); };
-    is_used_ = std::ranges::any_of(cluster.controllers, has_files) ||
-               std::ranges::any_of(cluster.brokers, has_files);
+    for (const scenario::Controller& controller : cluster.controllers)
+        nodes_.push_back(controller.id);
+    for (const scenario::Broker& broker : cluster.brokers) nodes_.push_back(broker.id);
+    is_used_ = std::ranges::any_of(
+        nodes_, [&](const std::string& node) { return fs::exists(path_ / node, error); });
     if (options_.stored_format > 0) return {};
     if (std::string why = foreign_contents(cluster); !why.empty())
         return std::unexpected(std::move(why));
@@ -98,14 +100,51 @@ std::string DataFolder::foreign_contents(const scenario::Cluster& cluster) const
     std::erase_if(names, [&](const std::string& name) {
         return name == "damaged" || name.starts_with('.') || !fs::is_directory(path_ / name, error);
     });
-    std::set<std::string> nodes;
-    for (const scenario::Controller& controller : cluster.controllers) nodes.insert(controller.id);
-    for (const scenario::Broker& broker : cluster.brokers) nodes.insert(broker.id);
+    const std::set<std::string> nodes(nodes_.begin(), nodes_.end());
     if (names == nodes) return {};
     return fmt::format(
         "it has the nodes {}, but the options describe {}. Give the options that "
         "created the folder",
         fmt::join(names, ", "), fmt::join(nodes, ", "));
+}
+
+std::expected<void, std::string> DataFolder::identify() {
+    std::map<std::string, std::string> ids;  // by node
+    std::map<std::string, int> votes;
+    for (const std::string& node : nodes_)
+        if (const auto identity = data::read_identity(path_ / node)) {
+            ++votes[ids[node] = identity->cluster_id];
+            last_protections_.insert(identity->protections.begin(), identity->protections.end());
+        }
+    std::string& own = options_.description.cluster_id;
+    if (options_.stored_format == 0 && is_used_)
+        own = votes.empty() ? std::string(data::Description::first_cluster_id)
+                            : std::ranges::max_element(votes, {}, [](const auto& vote) {
+                                  return vote.second;
+                              })->first;
+    for (const auto& [node, id] : ids)
+        if (id != own)
+            return std::unexpected(fmt::format(
+                "{} belongs to another data folder: it has the cluster ID {}, but this folder has "
+                "{}. Nothing was changed. {}",
+                node, id, own,
+                votes.contains(own)
+                    ? "Restore this folder's own, or move it away, so that the next "
+                      "start restores its replicas from the other nodes"
+                    : "Restore this folder's own brokerscope.json"));
+    return {};
+}
+
+std::expected<void, std::string> DataFolder::write_identities() const {
+    const auto& listeners = options_.description.security.listeners;
+    ASSERT(!listeners.empty());
+    data::NodeIdentity identity{cluster_id(), listeners.begin()->second};
+    for (const auto& listener : listeners)
+        std::erase_if(identity.protections,
+                      [&](const std::string& one) { return !listener.second.contains(one); });
+    for (const std::string& node : nodes_)
+        if (auto written = data::write_identity(path_ / node, identity); !written) return written;
+    return {};
 }
 
 std::expected<void, std::string> DataFolder::inspect(const scenario::Cluster& cluster) {
@@ -130,8 +169,9 @@ std::expected<std::vector<std::string>, std::string> DataFolder::prepare() {
     };
     const auto aside = data::restore(path_, inspection_.plan);
     if (!aside) return failed(aside.error());
-    const auto written =
-        write_whole_file((path_ / data::description_file).generic_string(), options_.description);
+    auto written = write_whole_file((path_ / data::description_file).generic_string(),
+                                    description_text(options_.description));
+    if (written) written = write_identities();
     if (!written) return failed(written.error());
     auto acknowledged = data::AcknowledgedOffsets::create(path_, inspection_.ranges);
     if (!acknowledged) return failed(acknowledged.error());
@@ -150,12 +190,12 @@ bool DataFolder::ignores_case() const {
     return std::filesystem::exists(path_ / "BROKERSCOPE.JSON", ignored);
 }
 
-void DataFolder::attach(World& world, const scenario::Cluster& cluster) const {
+void DataFolder::attach(World& world, const scenario::Cluster& cluster) {
     const auto attach = [&](const std::string& node, std::vector<std::string> directories) {
         if (directories.empty()) directories.emplace_back();
         for (const std::string& directory : directories)
             world.disk(world.node(node), directory)
-                .attach(make_real_disk(path_ / node, directory, options_.halt));
+                .attach(make_real_disk(path_ / node, directory, syncs_, options_.halt));
     };
     for (const scenario::Controller& controller : cluster.controllers) attach(controller.id, {});
     for (const scenario::Broker& broker : cluster.brokers) attach(broker.id, broker.log_dirs());

@@ -3,11 +3,13 @@
 //
 //   brokerscope.json        the cluster that the data belongs to (description.h)
 //   acknowledged-offsets    what each partition must have (acknowledged_offsets.h)
-//   broker-1/ …             each node's log directory, in Kafka's layout
+//   broker-1/ …             each node's log directory, in Kafka's layout (and identity.h)
 //   damaged/                files that were set aside (restoration.h)
 
 #include "sim/platform/files.h"
+#include "sim/serve/data/description.h"
 #include "sim/serve/data/inspection.h"
+#include "sim/serve/data/real_disk.h"
 
 #include <expected>
 #include <filesystem>
@@ -27,8 +29,10 @@ public:
 
     struct Options {
         std::string path;
-        int stored_format = 0;    ///< 0: there is no description, or it is damaged
-        std::string description;  ///< the text to store
+        int stored_format = 0;  ///< 0: there is no description, or it is damaged
+        /// To be stored. With a `stored_format`, its cluster ID is the stored one. Otherwise it is
+        /// a new one, which only a folder without data gets.
+        data::Description description;
         bool may_repair = false;
         Halt halt;
         data::OnProgress on_progress = {};
@@ -47,24 +51,34 @@ public:
 
     /// Has an earlier server left data?
     bool is_used() const { return is_used_; }
+    const std::string& cluster_id() const { return options_.description.cluster_id; }
+    /// What the nodes say that every listener required at the last start.
+    const data::Protections& last_protections() const { return last_protections_; }
     const data::Inspection& inspection() const { return inspection_; }
     /// Pre: `prepare` has succeeded.
     bool ignores_case() const;
     /// Puts the disks of all brokers and controllers here. This outlives `world`.
-    void attach(World& world, const scenario::Cluster& cluster) const;
+    void attach(World& world, const scenario::Cluster& cluster);
+    /// The cluster is about to shut down.
+    void begin_closing() { syncs_.is_closing = true; }
     /// Pre: `prepare` has succeeded.
     void on_event(const core::trace::Event& event, const core::trace::NameTable& names,
                   const data::AcknowledgedOffsets::FindTopicId& find_id);
 
 private:
     std::expected<void, std::string> claim(const scenario::Cluster& cluster);
+    std::expected<void, std::string> identify();
+    std::expected<void, std::string> write_identities() const;
     std::expected<void, std::string> inspect(const scenario::Cluster& cluster);
     std::string foreign_contents(const scenario::Cluster& cluster) const;
 
     Options options_;
     std::filesystem::path path_;
     platform::File lock_;
+    RealSyncs syncs_{path_};
+    std::vector<std::string> nodes_;
     bool is_used_ = false;
+    data::Protections last_protections_;
     data::Inspection inspection_;
     std::optional<data::AcknowledgedOffsets> acknowledged_;
 };

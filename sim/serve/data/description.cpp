@@ -50,13 +50,15 @@ Description from_format_1(const Json& stored) {
     return {.format = 1, .cluster = std::move(cluster)};
 }
 
-Description from_format_2(const Json& stored) {
+Description from_checksummed_format(const Json& stored) {
     const Json& security = stored.at("security");
-    return {.cluster = stored.at("cluster").get<Json::object_t>(),
+    return {.format = stored.at(data_format_key).get<int>(),
+            .cluster = stored.at("cluster").get<Json::object_t>(),
             .security = {security.at("tls").get<std::string>(),
                          security.at("client-cert").get<std::vector<std::string>>(),
                          security.at("users").get<bool>(),
-                         security.at("listeners").get<std::map<std::string, Protections>>()}};
+                         security.at("listeners").get<std::map<std::string, Protections>>()},
+            .cluster_id = stored.value("cluster.id", std::string(Description::first_cluster_id))};
 }
 
 /// The settings of `own` that `shared` lacks, or has with another value.
@@ -106,8 +108,8 @@ std::expected<std::optional<Description>, DescriptionError> read_description(
         const Json& format = stored.at(data_format_key);
         const bool has_checksum = stored.contains("checksum");
         if (format == 1 && !has_checksum) return from_format_1(stored);
-        if (format == 2 && stored.at("checksum") == checksum_of(stored))
-            return from_format_2(stored);
+        if ((format == 2 || format == 3) && stored.at("checksum") == checksum_of(stored))
+            return from_checksummed_format(stored);
         if (format.get<int>() > Description::current_format)
             return std::unexpected(DescriptionError{fmt::format(
                 "it has format {}, but this Brokerscope reads formats up to {}. Use the "
@@ -126,6 +128,7 @@ std::string description_text(const Description& description) {
     const StoredSecurity& security = description.security;
     Json json{{data_format_key, Description::current_format},
               {"cluster", description.cluster},
+              {"cluster.id", description.cluster_id},
               {"security",
                {{"tls", security.tls_folder},
                 {"client-cert", security.client_certificates},

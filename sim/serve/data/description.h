@@ -2,7 +2,7 @@
 // The file `brokerscope.json` of a data folder: the cluster that the data belongs to.
 //
 // Format 1 has only the nodes and the Kafka version. Format 2 adds the broker settings, the
-// security and a checksum.
+// security and a checksum. Format 3 adds the cluster ID.
 
 #include "sim/scenario/settings/port_settings.h"
 
@@ -31,11 +31,14 @@ struct StoredSecurity {
 };
 
 struct Description {
-    static constexpr int current_format = 2;
+    static constexpr int current_format = 3;
+    /// What every folder had before format 3. The IDs of its log directories depend on it.
+    static constexpr std::string_view first_cluster_id = "brokerscope-cluster-00";
 
     int format = current_format;
     nlohmann::json cluster;  ///< as in a scenario
     StoredSecurity security = {};
+    std::string cluster_id = std::string(first_cluster_id);
 };
 
 /// Nothing if the folder has no such file. The error has no path and no final period.

@@ -8,7 +8,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cctype>
 #include <deque>
+#include <numeric>
 
 namespace brokerscope::sim::data {
 
@@ -35,13 +37,27 @@ struct StoredDirectory {
     std::set<std::string> folders = {};
 };
 
+/// Of a batch that compaction has not changed.
+struct BatchStamp {
+    core::Offset offset;
+    core::LeaderEpoch epoch;
+    std::uint32_t crc = 0;
+};
+
 struct StoredReplica {
     const StoredDirectory* directory = nullptr;
     bool is_eligible = false;  ///< to lead, so it must have every committed record
     ScanRules rules;
     ReplicaScan scan;
     std::string topic_id = {};
+    std::vector<BatchStamp> batches = {};
+    /// Why its log is not that of this partition. Then `scan` is empty.
+    std::string foreign = {};
 
+    void disown(std::string why) {
+        foreign = std::move(why);
+        scan = {.folder = std::string(scan.folder), .exists = true};
+    }
     bool is_torn_by_kill() const { return scan.is_torn && !directory->is_clean; }
 };
 
@@ -70,6 +86,11 @@ public:
             for (StoredReplica& replica : partition.replicas) replicas.push_back(&replica);
         reader_.for_each(replicas.size(), [&](std::size_t i) {
             StoredReplica& replica = *replicas[i];
+            replica.rules.on_batch = [&](const core::BatchView& batch) {
+                if (batch.record_count() > batch.last_offset_delta() && !batch.has_delete_horizon())
+                    replica.batches.push_back(
+                        {batch.base_offset(), batch.leader_epoch(), batch.crc()});
+            };
             replica.scan = scan_replica(reader_, std::string(replica.scan.folder), replica.rules);
             replica.topic_id = topic_id_in(replica.scan.folder);
         });
@@ -177,6 +198,69 @@ private:
         return found_.deleted_topic_ids.contains(replica.topic_id);
     }
 
+    /// Damage changes a few characters of a topic ID. Another topic's ID has few in common.
+    void disown_foreign_replicas(StoredPartition& partition) const {
+        const std::string& own = partition.required.topic_id;
+        for (StoredReplica& replica : partition.replicas) {
+            const std::string& id = replica.topic_id;
+            const auto is_base64 = [](unsigned char c) {
+                return std::isalnum(c) != 0 || c == '-' || c == '_';
+            };
+            if (is_obsolete(replica) || id.size() != own.size() ||
+                !std::ranges::all_of(id, is_base64) ||
+                std::inner_product(id.begin(), id.end(), own.begin(), 0, std::plus{},
+                                   std::equal_to{}) > std::ssize(id) / 2)
+                continue;
+            replica.disown(fmt::format(
+                "belongs to another data folder or topic: it has the topic ID {} instead of {}", id,
+                own));
+        }
+    }
+
+    /// The first offset at which no run of one cluster could have left these two replicas. One
+    /// leader writes an offset only once, and two complete logs share what was acknowledged.
+    std::optional<core::Offset> contradiction(const StoredPartition& partition,
+                                              const StoredReplica& one,
+                                              const StoredReplica& other) const {
+        for (const StoredReplica* replica : {&one, &other})
+            if (!replica->foreign.empty() || is_obsolete(*replica)) return std::nullopt;
+        const AckedRange& required = partition.required;
+        const bool are_complete = !gap_in(required, one) && !gap_in(required, other);
+        auto theirs = other.batches.begin();
+        for (const BatchStamp& ours : one.batches) {
+            while (theirs != other.batches.end() && theirs->offset < ours.offset) ++theirs;
+            // A damaged log can have met a batch at an offset that is not its own.
+            if (theirs == other.batches.end() ||
+                ours.offset >= std::min(one.scan.last.end, other.scan.last.end))
+                break;
+            if (theirs->offset == ours.offset && theirs->crc != ours.crc &&
+                (theirs->epoch == ours.epoch || (are_complete && ours.offset < required.end)))
+                return ours.offset;
+        }
+        return std::nullopt;
+    }
+
+    /// Copies of a data folder have the same IDs, but different records once both have been used.
+    void disown_diverged_replicas(StoredPartition& partition) {
+        const auto most_usual =
+            std::ranges::min_element(partition.replicas, {}, [&](const StoredReplica& one) {
+                return std::pair(
+                    gap_in(partition.required, one).has_value() || one.batches.empty(),
+                    std::ranges::count_if(partition.replicas, [&](const StoredReplica& other) {
+                        return contradiction(partition, one, other).has_value();
+                    }));
+            });
+        for (StoredReplica& replica : partition.replicas) {
+            const auto offset = contradiction(partition, replica, *most_usual);
+            if (!offset) continue;
+            replica.disown(fmt::format("has other records than {} from offset {}",
+                                       reader_.shown(most_usual->scan.folder), offset->value));
+            found_.losses.push_back(
+                fmt::format("{} {}. One of them may be from a copy of this data folder",
+                            reader_.shown(replica.scan.folder), replica.foreign));
+        }
+    }
+
     /// Without a record of the acknowledgments, the replicas themselves are the only evidence.
     void infer_required(StoredPartition& partition) {
         AckedRange& required = partition.required;
@@ -213,6 +297,7 @@ private:
     static std::optional<Damage> damage_in(const StoredPartition& partition,
                                            const StoredReplica& replica) {
         const ReplicaScan& scan = replica.scan;
+        if (!replica.foreign.empty()) return Damage{scan.folder, replica.foreign};
         if (scan.last.end > core::Offset{0} && replica.topic_id != partition.required.topic_id)
             return Damage{scan.folder + "/partition.metadata",
                           "does not have the ID of the topic " + partition.name.topic};
@@ -258,6 +343,7 @@ private:
         AckedRange& required = partition.required;
         const ReplicaScan& scan = best.scan;
         std::optional<Damage> lack = gap_in(required, best);
+        if (lack && !best.foreign.empty()) lack = damage_in(partition, best);
         // Nothing tells how many records the damage hides, or whether a missing folder had any.
         if (!lack && !partition.is_recorded) lack = damage_in(partition, best);
         if (!lack && !stored_.is_intact && !partition.is_recorded &&
@@ -268,13 +354,7 @@ private:
         const std::string said = reader_.shown(lack->path) + ' ' + lack->what;
         const std::string lost = lost_offsets(required, scan);
         const std::string name = core::to_string(partition.name);
-        if (best.is_torn_by_kill() && scan.start <= required.start &&
-            scan.torn_end >= required.end) {
-            found_.is_whole = false;
-            found_.notes.push_back(fmt::format(
-                "{}; truncated this incomplete last batch of {}, although {} were acknowledged",
-                said, name, lost));
-        } else if (lost.empty()) {
+        if (lost.empty()) {
             found_.losses.push_back(fmt::format("{}. No replica of {} is intact", said, name));
         } else {
             found_.losses.push_back(
@@ -297,6 +377,8 @@ private:
     }
 
     void decide(StoredPartition& partition) {
+        disown_foreign_replicas(partition);
+        disown_diverged_replicas(partition);
         if (!partition.is_recorded) infer_required(partition);
         const StoredReplica* best = best_of(partition);
         if (best == nullptr) return;
@@ -304,7 +386,10 @@ private:
         settle_for(partition, *best);
         for (const StoredReplica& replica : partition.replicas) {
             std::optional<Damage> problem = gap_in(partition.required, replica);
-            if (!problem && !is_obsolete(replica)) problem = damage_in(partition, replica);
+            if ((!problem && !is_obsolete(replica)) || !replica.foreign.empty())
+                problem = damage_in(partition, replica);
+            // The broker would truncate what is left of an acknowledged batch, and keep no copy.
+            if (!problem && reported_ != nullptr) problem = replica.scan.damage;
             if (problem)
                 restore_replica(partition, replica, *best, *problem);
             else

@@ -3,12 +3,14 @@
 #include "core/base/assert.h"
 #include "sim/judge/trace/files/whole_file.h"
 #include "sim/platform/files.h"
+#include "sim/serve/data/identity.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cstring>
 #include <fstream>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -28,16 +30,27 @@ class RealFile;
 
 class RealDisk final : public DiskBacking {
 public:
-    RealDisk(const fs::path& node, std::string mount, std::function<void(const std::string&)> halt)
+    RealDisk(const fs::path& node, std::string mount, RealSyncs& syncs,
+             std::function<void(const std::string&)> halt)
         : node_(node),
           mount_(std::move(mount)),
           root_(mount_.empty() ? node : place_of(mount_)),
+          syncs_(syncs),
           halt_(std::move(halt)) {}
 
     std::map<std::string, std::int64_t> files() override;
     std::shared_ptr<FileBacking> open(const std::string& path) override;
     void remove(const std::string& path) override;
     void rename(const std::string& from, const std::string& to) override;
+    /// Its own name may be new, too.
+    void sync_directory(const std::string& path) override {
+        if (!syncs_.has_started) return;
+        const fs::path folder = (place_of(path) / "").parent_path();
+        for (const fs::path& one : {folder, folder.parent_path()})
+            require(
+                platform::sync_folder(one.generic_string()) || errno == ENOENT || errno == EINVAL,
+                path);
+    }
     std::int32_t wipes() const override {
         std::int32_t count = 0;
         std::ifstream(root_ / wipes_file) >> count;
@@ -62,6 +75,7 @@ private:
         ASSERT(is_done, "halt ends the process");
     }
     platform::File open_descriptor(const std::string& path, Mode mode);
+    void start_syncs();
     void remove_empty_parents(const std::string& path) const {
         std::error_code ignored;
         for (fs::path at = place_of(path).parent_path();
@@ -73,6 +87,7 @@ private:
     fs::path node_;
     std::string mount_;
     fs::path root_;
+    RealSyncs& syncs_;
     std::function<void(const std::string&)> halt_;
     std::map<std::string, std::shared_ptr<RealFile>> named_;
     std::size_t opened_ = 0;  ///< since all were closed
@@ -85,6 +100,7 @@ public:
         : disk_(disk), path_(std::move(path)), file_(disk.open_descriptor(path_, Mode::create)) {}
 
     void write(std::int64_t position, core::BytesView bytes) override {
+        is_synced_ = false;
         disk_.require(descriptor().write(position, bytes), path_);
     }
     core::Bytes read(std::int64_t position, std::int64_t count) override {
@@ -93,7 +109,18 @@ public:
         disk_.require(descriptor().read(position, bytes) == count, path_);
         return bytes;
     }
-    void resize(std::int64_t size) override { disk_.require(descriptor().resize(size), path_); }
+    void resize(std::int64_t size) override {
+        is_synced_ = false;
+        disk_.require(descriptor().resize(size), path_);
+    }
+    void sync() override {
+        if (std::exchange(is_synced_, true)) return;
+        if (disk_.syncs_.has_started)
+            disk_.require(descriptor().sync(), path_);
+        else if (!disk_.syncs_.is_closing && path_.ends_with(".log") &&
+                 !path_.contains("__cluster_metadata"))
+            disk_.start_syncs();
+    }
     void restore(const std::string& path) override {
         RealFile copy(disk_, path);
         const std::int64_t size = descriptor().size();
@@ -120,6 +147,7 @@ private:
     RealDisk& disk_;
     std::string path_;
     platform::File file_;
+    bool is_synced_ = true;
 };
 
 platform::File RealDisk::open_descriptor(const std::string& path, Mode mode) {
@@ -137,6 +165,21 @@ platform::File RealDisk::open_descriptor(const std::string& path, Mode mode) {
     return file;
 }
 
+void RealDisk::start_syncs() {
+    syncs_.has_started = true;
+    std::error_code error;
+    for (fs::recursive_directory_iterator at(syncs_.folder, error), end; !error && at != end;
+         at.increment(error)) {
+        const std::string path = at->path().generic_string();
+        // What cannot be opened for writing is not the server's.
+        if (at->is_directory(error))
+            (void)platform::sync_folder(path);
+        else if (const auto file = platform::File::open(path, Mode::existing); file && !file.sync())
+            halt_(fmt::format("{}: {}", path, std::strerror(errno)));
+    }
+    (void)platform::sync_folder(syncs_.folder.generic_string());
+}
+
 std::map<std::string, std::int64_t> RealDisk::files() {
     std::map<std::string, std::int64_t> sizes;
     std::error_code error;
@@ -144,7 +187,8 @@ std::map<std::string, std::int64_t> RealDisk::files() {
     if (!error)
         for (fs::recursive_directory_iterator at(root_, error), end; !error && at != end;
              at.increment(error))
-            if (at->is_regular_file(error) && at->path() != root_ / wipes_file)
+            if (at->is_regular_file(error) && at->path() != root_ / wipes_file &&
+                at->path() != node_ / data::identity_file)
                 sizes[(mount_ / at->path().lexically_relative(root_)).generic_string()] =
                     static_cast<std::int64_t>(at->file_size(error));
     errno = error.value();
@@ -194,8 +238,9 @@ void RealDisk::rename(const std::string& from, const std::string& to) {
 }  // namespace
 
 std::shared_ptr<DiskBacking> make_real_disk(const fs::path& node, std::string mount,
+                                            RealSyncs& syncs,
                                             std::function<void(const std::string&)> halt) {
-    return std::make_shared<RealDisk>(node, std::move(mount), std::move(halt));
+    return std::make_shared<RealDisk>(node, std::move(mount), syncs, std::move(halt));
 }
 
 }  // namespace brokerscope::sim

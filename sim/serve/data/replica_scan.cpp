@@ -218,7 +218,6 @@ private:
                 rest.data() + 8, static_cast<std::int32_t>(rest.size() - core::batch_prefix_size));
             const auto batch = core::BatchView::parse(rest);
             if (!batch || batch->check()) return;
-            scan_.torn_end = scan_.last.end + batch->last_offset_delta() + 1;
         }
         scan_.is_torn = true;
     }

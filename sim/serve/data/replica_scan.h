@@ -41,7 +41,6 @@ struct ReplicaScan {
     std::optional<Damage> damage = std::nullopt;
     /// The damage is an incomplete batch at the very end, as a kill leaves it.
     bool is_torn = false;
-    core::Offset torn_end{0};  ///< where that batch would end; 0 if its header is incomplete
     /// A file that the broker can rebuild from the log, and that does not match it.
     std::string stale_file = {};
 

@@ -36,7 +36,7 @@ void FigureSeries::finish(core::Duration interval, const std::function<bool()>& 
         look();
         next = run_.now() + interval;
     }
-    if (!run_.boot_error().empty()) return;
+    if (!run_.error().empty()) return;
     look();
     tell("", run_.figures());
 }

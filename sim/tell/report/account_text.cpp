@@ -1,5 +1,6 @@
 #include "sim/tell/report/account_text.h"
 
+#include "sim/language/plural.h"
 #include "sim/language/speech.h"
 #include "sim/tell/report/report_text.h"
 
@@ -22,9 +23,13 @@ constexpr auto end_words = std::to_array<EndWords>({
     {RecordEnd::done_but_rolled_back, msg("{done} although rolled back")},
     {RecordEnd::repeated, msg("{done} more than once")},
     {RecordEnd::failed, msg("reported as failed")},
+    {RecordEnd::output_failed, msg("not written by the consumer that had {them}")},
+    {RecordEnd::abort_forced, msg("aborted after a failure")},
     {RecordEnd::aborted, msg("the end of records", "aborted")},
     {RecordEnd::ignored, msg("dropped after a failure that the application ignored")},
     {RecordEnd::forgotten, msg("dropped when the producer's process ended")},
+    {RecordEnd::unpublished, msg("committed to the database but never published")},
+    {RecordEnd::output_dropped, msg("dropped by a consumer that committed before writing {them}")},
     {RecordEnd::lost, msg("acknowledged but lost")},
     {RecordEnd::bypassed, msg("skipped by {reader} on purpose")},
     {RecordEnd::skipped, msg("skipped by {reader}")},
@@ -32,40 +37,44 @@ constexpr auto end_words = std::to_array<EndWords>({
     {RecordEnd::rejected, msg("rejected by {reader}")},
     {RecordEnd::archived, msg("archived at the delivery limit")},
     {RecordEnd::compacted, msg("removed by compaction before {reader} read {them}")},
+    {RecordEnd::tombstone_missed, msg("removed by compaction before {reader} saw the deletion")},
     {RecordEnd::expired, msg("removed by retention or DeleteRecords before {reader} read {them}")},
     {RecordEnd::topic_deleted, msg("removed with the topic")},
     {RecordEnd::unsent, msg("still waiting to be sent")},
     {RecordEnd::uncommitted, msg("sent but not yet committed")},
     {RecordEnd::unprocessed, msg("still waiting for {reader}")},
+    {RecordEnd::unassigned, msg("waiting in a partition that no consumer is assigned")},
     {RecordEnd::fetched, msg("fetched by {reader}, whose processing cannot be observed")},
     {RecordEnd::unobserved, msg("with an outcome that could not be observed")},
 });
 static_assert(end_words.size() == record_end_count &&
               std::ranges::is_sorted(end_words, {}, &EndWords::end));
 
+struct EffectVerb {
+    std::string_view effect;
+    Translatable done, does;
+};
 /// A side effect can have any name, so only these are used as verbs.
-constexpr auto participles = std::to_array<std::pair<std::string_view, Translatable>>({
-    {"apply", msg("a side effect", "applied")},
-    {"bill", msg("a side effect", "billed")},
-    {"book", msg("a side effect", "booked")},
-    {"charge", msg("a side effect", "charged")},
-    {"count", msg("a side effect", "counted")},
-    {"email", msg("a side effect", "emailed")},
-    {"index", msg("a side effect", "indexed")},
-    {"mail", msg("a side effect", "mailed")},
-    {"pay", msg("a side effect", "paid")},
-    {"refund", msg("a side effect", "refunded")},
-    {"reserve", msg("a side effect", "reserved")},
-    {"ship", msg("a side effect", "shipped")},
-    {"store", msg("a side effect", "stored")},
+constexpr auto effect_verbs = std::to_array<EffectVerb>({
+    {"apply", msg("a side effect", "applied"), msg("a side effect", "applies")},
+    {"bill", msg("a side effect", "billed"), msg("a side effect", "bills")},
+    {"book", msg("a side effect", "booked"), msg("a side effect", "books")},
+    {"charge", msg("a side effect", "charged"), msg("a side effect", "charges")},
+    {"count", msg("a side effect", "counted"), msg("a side effect", "counts")},
+    {"email", msg("a side effect", "emailed"), msg("a side effect", "emails")},
+    {"index", msg("a side effect", "indexed"), msg("a side effect", "indexes")},
+    {"mail", msg("a side effect", "mailed"), msg("a side effect", "mails")},
+    {"pay", msg("a side effect", "paid"), msg("a side effect", "pays")},
+    {"refund", msg("a side effect", "refunded"), msg("a side effect", "refunds")},
+    {"reserve", msg("a side effect", "reserved"), msg("a side effect", "reserves")},
+    {"ship", msg("a side effect", "shipped"), msg("a side effect", "ships")},
+    {"store", msg("a side effect", "stored"), msg("a side effect", "stores")},
 });
 
 std::string work_word(const AccountEntry& entry, const Speech& say) {
     if (entry.work == AccountEntry::Work::written) return say(msg("in a sentence", "written"));
     if (entry.work == AccountEntry::Work::polled) return say("read");
-    for (const auto& [verb, participle] : participles)
-        if (verb == entry.effect) return say(participle);
-    return say(msg("in a sentence", "processed"));
+    return effect_verb(entry.effect, Tense::past, say.language());
 }
 
 /// `a`, `a and b`, or `a, b, c and 5 more`.
@@ -83,15 +92,16 @@ std::string names_text(std::vector<std::string> names, const Speech& say) {
 
 /// `100 orders`, or `100 records in audit-log`. Names the reader if the topic has several.
 std::string records_text(const AccountEntry& entry, const Account& account, const Speech& say) {
-    const std::string_view plural = entry.total == 1 ? "" : "s";
     if (entry.work == AccountEntry::Work::called)
-        return say("{} direct call{}", entry.total, plural);
+        return with_count(say, msgs("{n} direct call", "{n} direct calls"), entry.total);
     const std::string& topic = entry.topic;
-    if (topic.empty()) return say("{} record{}", entry.total, plural);
+    if (topic.empty()) return with_count(say, msgs("{n} record", "{n} records"), entry.total);
     const bool is_plural = entry.total != 1 && topic.size() > 3 && topic.ends_with('s') &&
                            !topic.ends_with("ss") && !topic.ends_with("us");
-    std::string text = is_plural ? say("{0} {1}", entry.total, topic)
-                                 : say("{0} record{2} in {1}", entry.total, topic, plural);
+    std::string text =
+        is_plural ? say("{0} {1}", entry.total, topic)
+                  : with_count(say, msgs("{n} record in {topic}", "{n} records in {topic}"),
+                               entry.total, {{"topic", topic}});
     if (std::ranges::count(account, topic, &AccountEntry::topic) <= 1) return text;
     return entry.reader.empty() ? say("{} without a consumer", text)
                                 : say("{} for {}", text, entry.reader);
@@ -123,9 +133,14 @@ AccountLine line_of(const AccountEntry& entry, const Account& account, const aut
     }
     std::string line = fmt::format("{}{}{}", records_text(entry, account, say), say(": "),
                                    fmt::join(parts, say(msg("between clauses", ", "))));
+    if (entry.lost_later == entry.total)
+        line += say(", and then lost from the log");
+    else if (entry.lost_later > 0)
+        line += say("; {} lost from the log afterward", entry.lost_later);
     if (entry.redelivered.count > 0) line += say("; {} redelivered", entry.redelivered.count);
     if (entry.stale_keys.count > 0) line += say("; {}", stale_keys_text(entry.stale_keys, say));
-    return {line, entry[RecordEnd::once].count < entry.total || entry.stale_keys.count > 0};
+    return {line, entry[RecordEnd::once].count < entry.total || entry.stale_keys.count > 0 ||
+                      entry.lost_later > 0};
 }
 
 std::string restless_text(const AccountEntry& entry, const Speech& say) {
@@ -184,17 +199,34 @@ std::string records_cause_text(const GuaranteeRow::Cause& cause, const Account& 
     const AccountEntry& entry = account[cause.entry];
     const CountedRecords& records = cause.records;
     AccountEntry worded = {.reader = entry.reader, .work = entry.work, .effect = entry.effect};
-    std::string all = records_text(entry, account, say);
+    // The entry of an unassigned partition is not that of the consumer that misses its records.
+    std::string all = cause.end == RecordEnd::unassigned ? records_text(entry, {}, say)
+                                                         : records_text(entry, account, say);
     if (cause.shared) {
         all = records_text(*cause.shared, {}, say);
         worded.effect = cause.shared->effect;
     }
     std::string text = say("{0} of {1} {2}", records.count, all,
-                           end_text(worded, cause.end, records.count, say.language()));
+                           cause.kind == GuaranteeRow::Cause::Kind::lost_later
+                               ? work_word(worded, say) + say(", and then lost from the log")
+                               : end_text(worded, cause.end, records.count, say.language()));
     if (cause.shared && cause.end == RecordEnd::repeated)
         text += say(" by {}", names_text(cause.readers, say));
-    if (records.example.empty()) return text;
-    return say("{} ({}{})", text, records.count == 1 ? "" : say("such as "), records.example);
+    if (!records.example.empty())
+        text = say("{} ({}{})", text, records.count == 1 ? "" : say("such as "), records.example);
+    if (cause.writer.empty()) return text;
+    return say("{}; make {} commit after the write", text, cause.writer);
+}
+
+/// A topic that nobody reads is likely the one that was meant.
+std::string idle_text(const GuaranteeRow::Cause& cause, const Account& account, const Speech& say) {
+    std::string text =
+        say("{} reads {}, but no record was sent there", cause.readers.front(), cause.source);
+    std::vector<std::string> unread;
+    for (const AccountEntry& entry : account)
+        if (entry.work == AccountEntry::Work::written) unread.push_back(entry.topic);
+    if (unread.empty()) return text;
+    return say("{}, and nobody reads {}: check the topic names", text, names_text(unread, say));
 }
 
 std::string cause_text(const GuaranteeRow::Cause& cause, const Account& account,
@@ -202,19 +234,31 @@ std::string cause_text(const GuaranteeRow::Cause& cause, const Account& account,
     using Kind = GuaranteeRow::Cause::Kind;
     const CountedRecords& records = cause.records;
     switch (cause.kind) {
-        case Kind::records: return records_cause_text(cause, account, say);
+        case Kind::records:
+        case Kind::lost_later: return records_cause_text(cause, account, say);
         case Kind::stale_keys: return stale_keys_text(records, say);
-        case Kind::stale_end: return say("{} came last, after a newer record", records.example);
         case Kind::split_keys:
             return say("{} {} in several partitions of {}", records.count,
                        say(records.count == 1 ? msg("key is") : msg("keys are")),
                        account[cause.entry].topic);
         case Kind::late:
-            return say("{0} processed {1} record{2} out of order ({3}{4})",
-                       names_text(cause.readers, say), records.count, records.count == 1 ? "" : "s",
-                       records.count == 1 ? "" : say("such as "), records.example);
-        case Kind::check: return say("see {}", cause.check);
-        case Kind::nothing_delivered: return say("no record was delivered");
+            return with_count(
+                say,
+                msgs("{n} record {done} after a newer one ({record})",
+                     "{n} records {done} after a newer one (such as {record})"),
+                records.count,
+                {{"done",
+                  work_word({.work = account[cause.entry].work, .effect = cause.effect}, say)},
+                 {"record", records.example}});
+        case Kind::check: return say("see explain --check {}", cause.accepted_by);
+        case Kind::nothing_delivered:
+            return cause.source.empty() ? say("no record was delivered")
+                                        : say("no record of {} was delivered", cause.source);
+        case Kind::idle_reader: return idle_text(cause, account, say);
+        case Kind::unread_topic:
+            return say("{} was created automatically, and nobody reads it: check the topic names",
+                       cause.source);
+        case Kind::stopped_early: return say("it covers only the start of the run");
         case Kind::no_reader: return say("the run has no consumer");
         case Kind::restless: return restless_text(account[cause.entry], say);
         case Kind::no_repeated_key: return say("no two delivered records share a key");
@@ -223,17 +267,24 @@ std::string cause_text(const GuaranteeRow::Cause& cause, const Account& account,
     UNREACHABLE("a cause without words");
 }
 
-/// The declared readers that a guarantee says nothing about.
+/// The declared readers that a guarantee says little about.
 void add_left_out(const GuaranteeRow& row, const Speech& say, std::vector<std::string>& parts) {
     if (!row.observers.empty())
-        parts.push_back(say("it leaves out {}, which only poll{} what others process",
-                            names_text(row.observers, say), row.observers.size() == 1 ? "s" : ""));
-    if (!row.idle_readers.empty())
-        parts.push_back(say("it leaves out {}, for which there was no record",
-                            names_text(row.idle_readers, say)));
+        parts.push_back(with_count(
+            say,
+            msgs("for {who}, which only polls what others process, it covers only skipped records",
+                 "for {who}, which only poll what others process, it covers only skipped records"),
+            std::ssize(row.observers), {{"who", names_text(row.observers, say)}}));
 }
 
 }  // namespace
+
+std::string effect_verb(std::string_view effect, Tense tense, std::string_view language) {
+    EffectVerb verb{{}, msg("in a sentence", "processed"), msg("in a sentence", "processes")};
+    for (const EffectVerb& known : effect_verbs)
+        if (known.effect == effect) verb = known;
+    return Speech(language)(tense == Tense::past ? verb.done : verb.does);
+}
 
 std::string end_text(const AccountEntry& entry, RecordEnd end, std::int64_t count,
                      std::string_view language) {
@@ -280,12 +331,17 @@ std::string guarantee_reason(const GuaranteeRow& row, const Account& account,
     constexpr std::size_t causes_max = 2;
     const Speech say(language);
     std::vector<std::string> parts;
+    // Several side effects can miss the same records.
     for (const GuaranteeRow::Cause& cause : row.causes)
-        if (parts.size() < causes_max) parts.push_back(cause_text(cause, account, say));
-    if (row.causes.size() > causes_max) parts.emplace_back(say("and more"));
-    // Often that producer only feeds the application under test.
-    if (row.causes.size() == 1 && row.causes.front().end == RecordEnd::forgotten)
-        parts.emplace_back(say("to accept that, add lost-unheard: \">= 0\" to expect"));
+        if (std::string text = cause_text(cause, account, say);
+            std::ranges::count(parts, text) == 0)
+            parts.push_back(std::move(text));
+    if (parts.size() > causes_max) {
+        const auto more = static_cast<std::int64_t>(parts.size() - causes_max);
+        parts.resize(causes_max);
+        parts.push_back(
+            with_count(say, msgs("and {n} more problem", "and {n} more problems"), more));
+    }
     if (row.status == Status::held && !row.exceptions.empty())
         parts.push_back(say("except for what the scenario expects of {}",
                             fmt::format("{}", fmt::join(row.exceptions, ", "))));
@@ -294,6 +350,20 @@ std::string guarantee_reason(const GuaranteeRow& row, const Account& account,
                             in_words(row.configured, say.language())));
     if (row.status == Status::held) add_left_out(row, say, parts);
     return fmt::format("{}", fmt::join(parts, say("; ")));
+}
+
+std::string accepting_text(const std::vector<AcceptingLine>& lines, std::string_view language) {
+    const Speech say(language);
+    std::vector<std::string> entries, replaced;
+    for (const AcceptingLine& line : lines) {
+        entries.push_back(fmt::format("{}: {}", line.key, line.value));
+        if (line.replaces) replaced.push_back(line.key);
+    }
+    if (entries.empty()) return {};
+    const std::string all = fmt::format("{}", fmt::join(entries, ", "));
+    if (replaced.empty()) return say("To accept that, add {} to expect.", all);
+    return say("To accept that, add {} to expect, in place of what it has for {}.", all,
+               names_text(replaced, say));
 }
 
 std::string guarantee_text(const GuaranteeRow& row, const Account& account,

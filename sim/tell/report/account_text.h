@@ -20,6 +20,10 @@ std::vector<std::string> account_lines(const Account& account, const Effects& ef
 std::string account_line(const AccountEntry& entry, const Account& account, const Effects& effects,
                          std::string_view language);
 
+enum class Tense : std::uint8_t { past, present };
+/// `charged` or `charges`. For an effect that is no known verb: `processed` or `processes`.
+std::string effect_verb(std::string_view effect, Tense tense, std::string_view language);
+
 /// `charged once`, of `count` records.
 std::string end_text(const AccountEntry& entry, RecordEnd end, std::int64_t count,
                      std::string_view language);
@@ -31,5 +35,8 @@ std::string guarantee_reason(const GuaranteeRow& row, const Account& account,
 /// Its status, followed by that reason.
 std::string guarantee_text(const GuaranteeRow& row, const Account& account,
                            std::string_view language);
+
+/// `To accept that, add failed: 98 to expect.`; empty without lines.
+std::string accepting_text(const std::vector<AcceptingLine>& lines, std::string_view language);
 
 }  // namespace brokerscope::sim

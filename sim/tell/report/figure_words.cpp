@@ -32,7 +32,7 @@ constexpr FigureName figure_names[] = {
     {check_name(Check::dup_delivery), msg("delivered twice")},
     {check_name(Check::dup_effect), msg("duplicate effects")},
     {check_name(Check::order_log), msg("reordered pairs of one producer")},
-    {check_name(Check::order_key), msg("swapped pairs by key")},
+    {check_name(Check::order_key), msg("out of order by key")},
     {check_name(Check::order_global), msg("swapped pairs overall")},
     {check_name(Check::ghost_effect), msg("partial dual writes")},
     {check_name(Check::aborted_read), msg("aborted records read")},

@@ -54,22 +54,57 @@ Outcomes outcomes_at(const RunRecords& run, core::trace::EventId moment, const S
     return outcomes;
 }
 
+/// Calls `visit` for the one row of each business record that decides what became of its work.
+void for_each_deciding_row(const RunRecords& run, const EffectEntry& effect, RecordQuery query,
+                           const std::function<void(RecordRow)>& visit) {
+    const core::trace::EventId moment = std::exchange(query.moment, core::trace::no_event);
+    std::set<RecordId> listed;
+    const bool has_several_rows = effect.entries.size() > 1;
+    run.list.select(query, [&](RecordRow row) {
+        const bool is_own = std::ranges::count(effect.entries, row.entry) > 0;
+        if (!is_own && effect.sum[RecordEnd::unassigned].count == 0) return;
+        const AccountEntry& entry = run.account[row.entry];
+        const auto flaw = std::ranges::find_if(effect.flaws, [&](const EffectEntry::Flaw& one) {
+            return one.kind == EffectEntry::Flaw::Kind::records &&
+                   one.records.records.contains(run.names.text(row.origin.client),
+                                                row.origin.number.value);
+        });
+        if (flaw != effect.flaws.end()) {
+            if (flaw->entry != row.entry) return;
+            row.end = flaw->end;
+        } else if (!is_own) {
+            return;
+        } else if (entry.work == AccountEntry::Work::called && row.origin.number.value > 0) {
+            // A call can fail at a later service, after this one has done its work.
+            row.end = RecordEnd::once;
+        } else if (has_several_rows && row.origin.number.value > 0) {
+            const bool does_the_work = entry.work == effect.sum.work &&
+                                       (effect.readers.empty() || entry.reader.empty() ||
+                                        std::ranges::count(effect.readers, entry.reader) > 0);
+            if (!does_the_work || !is_delivered(row.end)) return;
+        }
+        if (!has_several_rows || row.origin.number.value == 0 || listed.insert(row.origin).second)
+            visit(row.at(moment));
+    });
+}
+
 }  // namespace
 
-void write_account_csv(const RunRecords& run, const RecordQuery& query,
+void write_account_csv(const RunRecords& run, const Effects& effects, const RecordQuery& query,
                        const std::function<core::Instant(core::trace::EventId)>& time_of,
                        const std::function<void(std::string_view)>& write) {
     write("record,key,topic,partition,offset,reader,effect,class,time\n");
-    run.list.select(query, [&](const RecordRow& row) {
-        const AccountEntry& entry = run.account[row.entry];
-        const RecordClass of = class_of(row.end);
-        write(fmt::format("{},{},{},{},{},{},{},{},{}\n", csv_field(name_of(row.origin, run.names)),
-                          csv_field(query.content_of(row.origin).key.value_or("")),
-                          csv_field(entry.topic), figure(row.partition), figure(row.offset.value),
-                          csv_field(entry.reader), csv_field(entry.effect),
-                          record_class_names[std::to_underlying(of)],
-                          of == RecordClass::waiting ? "" : seconds(time_of(row.decided))));
-    });
+    for (const EffectEntry& effect : effects)
+        for_each_deciding_row(run, effect, query, [&](const RecordRow& row) {
+            const AccountEntry& entry = run.account[row.entry];
+            const RecordClass of = class_of(row.end);
+            write(fmt::format(
+                "{},{},{},{},{},{},{},{},{}\n", csv_field(name_of(row.origin, run.names)),
+                csv_field(query.content_of(row.origin).key.value_or("")), csv_field(entry.topic),
+                figure(row.partition), figure(row.offset.value), csv_field(entry.reader),
+                csv_field(effect.sum.effect), record_class_names[std::to_underlying(of)],
+                of == RecordClass::waiting ? "" : seconds(time_of(row.decided))));
+        });
 }
 
 std::vector<RecordDifference> differences_between(const RunRecords& first,

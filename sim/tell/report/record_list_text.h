@@ -13,9 +13,10 @@ struct RunRecords {
     const core::trace::NameTable& names;
 };
 
-/// Calls `write` with the header, and then with each matching row. `time_of` is also asked for
-/// `no_event`, the end of the run. Pre: `query` has `content_of`.
-void write_account_csv(const RunRecords& run, const RecordQuery& query,
+/// Calls `write` with the header, and then with a row for each matching business record and each
+/// piece of work that it is meant for. `time_of` is also asked for `no_event`, the end of the run.
+/// Pre: `query` has `content_of`.
+void write_account_csv(const RunRecords& run, const Effects& effects, const RecordQuery& query,
                        const std::function<core::Instant(core::trace::EventId)>& time_of,
                        const std::function<void(std::string_view)>& write);
 

@@ -122,6 +122,7 @@ void add_classes(const AccountEntry& entry, Json& json) {
             entry.count(static_cast<RecordClass>(i));
     if (entry.redelivered.count > 0) json["redelivered"] = entry.redelivered.count;
     if (const auto count = entry[RecordEnd::archived].count; count > 0) json["archived"] = count;
+    if (entry.lost_later > 0) json["lost_later"] = entry.lost_later;
     if (entry.stale_keys.count > 0) json["stale_keys"] = entry.stale_keys.count;
     if (entry.is_restless) json["never_at_rest"] = true;
 }
@@ -145,10 +146,13 @@ Json json_of(const EffectEntry& effect) {
 Json json_of(const GuaranteeRow& row, const Account& account) {
     Json json;
     json["name"] = row.name;
+    if (!row.scope.empty()) json["scope"] = row.scope;
+    if (row.is_default) json["default"] = true;
     json["status"] = to_string(row.status);
     json["configured"] = row.configured.given;
     if (const std::string reason = guarantee_reason(row, account, "en"); !reason.empty())
         json["reason"] = reason;
+    if (!row.configured.given) json["not_configured_because"] = in_words(row.configured, "en");
     return json;
 }
 
@@ -171,6 +175,7 @@ Json json_of(const Report& report) {
     json["guarantees"] = Json::array();
     for (const GuaranteeRow& row : report.guarantees)
         json["guarantees"].push_back(json_of(row, report.account));
+    for (const AcceptingLine& line : report.accepting) json["accept"][line.key] = line.value;
     json["checks"] = Json::array();
     for (const CheckRow& row : report.checks) json["checks"].push_back(json_of(row));
     json["expected"] = Json::array();

@@ -5,23 +5,25 @@ namespace brokerscope::sim {
 namespace {
 
 std::unique_ptr<Sink> make_sink(core::Env& env, const scenario::Client& client,
-                                ReportedRows& reported) {
+                                const SinkShare& share) {
     using Inbox = scenario::Sink::Inbox;
     const scenario::Process& process = client.consumer->process;
     if (!process.sink) return nullptr;
     const std::string group = client.consumer->group();
     DatabaseSinkOptions options{.database = {.table = process.sink->table,
                                              .consumer = group.empty() ? client.id : group,
+                                             .suffix = share.suffix,
+                                             .inbox = share.inbox,
                                              .ttl = process.sink->ttl},
                                 .effect = process.effect};
     if (process.sink->inbox == Inbox::check_first) options.inbox = InboxRule::check_first;
     if (process.sink->inbox == Inbox::insert_first) options.inbox = InboxRule::insert_first;
-    return std::make_unique<DatabaseSink>(env, std::move(options), reported);
+    return std::make_unique<DatabaseSink>(env, std::move(options), *share.rows);
 }
 
 }  // namespace
 
-Application::Application(core::Env& env, const ApplicationOptions& options,
+Application::Application(core::Env& env, core::Clock& work_clock, const ApplicationOptions& options,
                          ApplicationMemory& memory, const RecordDirectory& records)
     : env_(env) {
     if (options.producer)
@@ -29,14 +31,14 @@ Application::Application(core::Env& env, const ApplicationOptions& options,
             env, *options.producer, *options.spec.producer, memory.outbox, memory.told, memory.rows,
             options.seed, !memory.lived);
     if (options.consumer) {
-        sink_ =
-            make_sink(env, options.spec, options.sink_rows ? *options.sink_rows : memory.sink_rows);
+        sink_ = make_sink(env, options.spec, options.sink);
         consuming_ =
             std::make_unique<ConsumingApplication>(env,
                                                    ConsumingParts{.consumer = *options.consumer,
                                                                   .output = options.output,
                                                                   .numbers = memory.outbox,
                                                                   .records = records,
+                                                                  .work_clock = work_clock,
                                                                   .sink = sink_.get()},
                                                    *options.spec.consumer);
     }

@@ -23,8 +23,15 @@ struct ApplicationMemory {
     /// them.
     std::deque<scenario::Send> told;
     std::map<std::string, ReportedRows> rows;  ///< of its own tables, by topic
-    ReportedRows sink_rows;                    ///< of the database that its family shares
+    ReportedRows sink_rows;                    ///< of its sink, if it is the first of its reader
     bool lived = false;                        ///< a process ran before
+};
+
+/// A client's part in the database of its sink. A reader is a group, or the instances of a client.
+struct SinkShare {
+    ReportedRows* rows = nullptr;  ///< of the first client of its reader
+    std::string suffix = {};       ///< see `DatabaseOptions`
+    std::string inbox = {};
 };
 
 struct ApplicationOptions {
@@ -33,15 +40,14 @@ struct ApplicationOptions {
     std::optional<core::ProducerOptions> producer;  ///< as `spec` has a producer
     std::optional<core::ConsumerOptions> consumer;
     std::optional<core::ProducerOptions> output;  ///< of what its consuming side writes
-    /// Of the first of its family, whose sink all of them share. Null: its own.
-    ReportedRows* sink_rows = nullptr;
+    SinkShare sink;                               ///< if `spec` has one
 };
 
 class Application final : public core::Handler {
 public:
-    /// `env`, `memory` and `records` outlive it.
-    Application(core::Env& env, const ApplicationOptions& options, ApplicationMemory& memory,
-                const RecordDirectory& records);
+    /// `env`, `work_clock`, `memory` and `records` outlive it.
+    Application(core::Env& env, core::Clock& work_clock, const ApplicationOptions& options,
+                ApplicationMemory& memory, const RecordDirectory& records);
 
     void on_start() override;
     void on_connected(core::ConnectionId connection) override;

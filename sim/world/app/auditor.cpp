@@ -20,13 +20,15 @@ core::trace::Partition traced(core::Env& env, const core::TopicPartition& partit
 }  // namespace
 
 Auditor::Auditor(core::Env& env, std::vector<core::Endpoint> bootstrap,
-                 std::vector<core::TopicPartition> partitions, std::vector<std::string> groups)
+                 std::vector<core::TopicPartition> partitions, std::vector<std::string> groups,
+                 NewLeader new_leader)
     : env_(env),
       network_(env, {.client_id = "auditor"}),
       metadata_(env, network_, {.bootstrap = std::move(bootstrap)}, [this] { read_on(); }),
       partitions_(std::move(partitions)),
       cursors_(std::max<std::size_t>(1, (partitions_.size() + 999) / 1000)),
       committed_(env, network_, metadata_, std::move(groups)),
+      new_leader_(std::move(new_leader)),
       again_(env.clock(), [this] { read_on(); }) {
     network_.on_change([this] { metadata_.poll(); });
     for (Cursor& cursor : cursors_) cursor.at = started_++;
@@ -56,6 +58,7 @@ void Auditor::read_on(Cursor& cursor) {
                                                 .fetch_offset = cursor.position.value,
                                                 .partition_max_bytes = fetch_bytes});
     cursor.asking = true;
+    cursor.asked = leader.leader;
     network_.send<core::FetchRequest>(
         *endpoint, std::move(request),
         [this, &cursor](core::Answer<core::FetchResponse> answer) { on_answer(cursor, answer); },
@@ -117,8 +120,11 @@ void Auditor::take(Cursor& cursor, const core::FetchResponse::PartitionData& dat
     if (data.records) report(cursor, data.records->view());
     if (cursor.position < cursor.high_watermark && cursor.position > before) return read_on(cursor);
     if (cursor.position < cursor.high_watermark) return try_again(cursor);
-    const core::TopicPartition& partition = partitions_[cursor.at];
-    end_partition(cursor, metadata_.leader(partition.topic, partition.partition).leader);
+    // A new leader's high watermark can lag behind what its predecessor has served.
+    if (const core::BrokerId elected = new_leader_(partitions_[cursor.at]);
+        elected != core::no_broker && (elected != cursor.asked || cursor.high_watermark < before))
+        return try_again(cursor);
+    end_partition(cursor, cursor.asked);
 }
 
 void Auditor::report(Cursor& cursor, core::BytesView batches) {

@@ -13,6 +13,7 @@
 #include "core/record/batch.h"
 #include "sim/world/app/committed_reader.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -20,10 +21,16 @@ namespace brokerscope::sim {
 
 class Auditor final : public core::Handler {
 public:
+    /// The leader that a partition has got since the audit started, or `no_broker`. Its responses
+    /// cannot tell the auditor: a former leader keeps serving fetches as a follower, and an
+    /// election can happen while the last response is in flight.
+    using NewLeader = std::function<core::BrokerId(const core::TopicPartition&)>;
+
     /// Reads `partitions`, and then what `groups` have committed. It reads one partition at a time
     /// for every thousand, because followers keep fetching all of them while the audit lasts.
     Auditor(core::Env& env, std::vector<core::Endpoint> bootstrap,
-            std::vector<core::TopicPartition> partitions, std::vector<std::string> groups);
+            std::vector<core::TopicPartition> partitions, std::vector<std::string> groups,
+            NewLeader new_leader);
 
     void on_start() override;
     void on_connected(core::ConnectionId connection) override {
@@ -49,6 +56,7 @@ private:
         core::Offset position{0};
         core::Offset log_start{0};
         core::Offset high_watermark{0};
+        core::BrokerId asked = core::no_broker;  ///< by the latest fetch
         int tries = 0;
         bool asking = false;
     };
@@ -73,6 +81,7 @@ private:
     std::size_t started_ = 0;
     std::size_t ended_ = 0;
     CommittedReader committed_;
+    NewLeader new_leader_;
     core::Timer again_;
 };
 

@@ -8,12 +8,13 @@ namespace brokerscope::sim {
 
 namespace trace = core::trace;
 
-Service::Service(core::Env& env, const scenario::Service& spec)
+Service::Service(core::Env& env, core::Clock& work_clock, const scenario::Service& spec)
     : env_(env),
+      work_clock_(work_clock),
       spec_(spec),
       effect_(env.tracer().intern(spec.effect.empty() ? spec.id : spec.effect)),
       begin_(env.clock(), [this] { begin_what_may(); }),
-      finish_(env.clock(), [this] { finish_what_is_done(); }) {}
+      finish_(work_clock, [this] { finish_what_is_done(); }) {}
 
 void Service::on_start() { env_.network().listen(service_port); }
 
@@ -45,12 +46,12 @@ void Service::begin_what_may() {
 
 void Service::begin(Call call) {
     const core::Duration time = draw(spec_.takes, env_.random("process"));
-    in_work_.emplace(env_.clock().now() + time, std::move(call));
+    in_work_.emplace(work_clock_.now() + time, std::move(call));
     finish_what_is_done();
 }
 
 void Service::finish_what_is_done() {
-    while (!in_work_.empty() && in_work_.begin()->first <= env_.clock().now()) {
+    while (!in_work_.empty() && in_work_.begin()->first <= work_clock_.now()) {
         const Call call = std::move(in_work_.begin()->second);
         in_work_.erase(in_work_.begin());
         env_.tracer().emit(trace::ServiceEffect{env_.tracer().intern(call.request.client),

@@ -18,8 +18,8 @@ namespace brokerscope::sim {
 
 class Service final : public core::Handler {
 public:
-    /// `env` and `spec` outlive it.
-    Service(core::Env& env, const scenario::Service& spec);
+    /// All three outlive it. A call's `takes` passes on `work_clock`.
+    Service(core::Env& env, core::Clock& work_clock, const scenario::Service& spec);
 
     void on_start() override;
     void on_frame(core::ConnectionId connection, core::Frame frame) override;
@@ -38,10 +38,11 @@ private:
     void answer(const Call& call, core::ErrorCode error);
 
     core::Env& env_;
+    core::Clock& work_clock_;
     const scenario::Service& spec_;
     core::trace::Name effect_;
     std::deque<Call> waiting_;
-    std::multimap<core::Instant, Call> in_work_;  ///< by the time at which they are done
+    std::multimap<core::Instant, Call> in_work_;  ///< by when they are done, on the work clock
     core::Instant next_begin_;                    ///< by the rate
     core::Timer begin_;
     core::Timer finish_;

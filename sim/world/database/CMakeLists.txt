@@ -1,4 +1,4 @@
 brokerscope_library(sim/world/database
     SOURCES application_database.cpp connection.cpp storage_vfs.cpp
     DEPENDS core/env core/base
-    LIBRARIES SQLite::SQLite3)
+    LIBRARIES SQLite3::SQLite3)

@@ -12,7 +12,7 @@ namespace {
 constexpr std::string_view tables[] = {
     R"(CREATE TABLE IF NOT EXISTS "$" (id INTEGER PRIMARY KEY, client TEXT NOT NULL,
        record INTEGER NOT NULL, topic TEXT, partition INTEGER, "offset" INTEGER))",
-    R"(CREATE TABLE IF NOT EXISTS "$_inbox" (consumer TEXT, client TEXT, record INTEGER,
+    R"(CREATE TABLE IF NOT EXISTS "#_inbox" (consumer TEXT, client TEXT, record INTEGER,
        noted_at INTEGER NOT NULL, PRIMARY KEY (consumer, client, record)) WITHOUT ROWID)",
     R"(CREATE TABLE IF NOT EXISTS "$_offsets" (consumer TEXT, topic TEXT, partition INTEGER,
        next INTEGER NOT NULL, PRIMARY KEY (consumer, topic, partition)) WITHOUT ROWID)",
@@ -72,6 +72,8 @@ std::string ApplicationDatabase::name(std::string_view sql) const {
     std::string named;
     for (const char c : sql) {
         if (c == '$')
+            named += options_.table + options_.suffix;
+        else if (c == '#')
             named += options_.table;
         else
             named += c;
@@ -88,9 +90,9 @@ ApplicationDatabase::Transaction ApplicationDatabase::begin() { return Transacti
 
 DatabaseResult<bool> ApplicationDatabase::knows(const BusinessId& id) {
     bool is_known = false;
-    const auto done = connection_->query(name(R"(SELECT 1 FROM "$_inbox"
+    const auto done = connection_->query(name(R"(SELECT 1 FROM "#_inbox"
                 WHERE consumer = ? AND client = ? AND record = ? AND noted_at > ?)"),
-                                         {options_.consumer, id.client, id.number, forgotten_at()},
+                                         {inbox(), id.client, id.number, forgotten_at()},
                                          [&](const SqlRow&) { is_known = true; });
     if (!done) return std::unexpected(done.error());
     return is_known;
@@ -193,12 +195,11 @@ void ApplicationDatabase::Transaction::add_row(const DatabaseRow& row) {
 
 bool ApplicationDatabase::Transaction::remember(const BusinessId& id) {
     if (database_.options_.ttl)
-        run(R"(DELETE FROM "$_inbox" WHERE noted_at <= ?)", {database_.forgotten_at()});
+        run(R"(DELETE FROM "#_inbox" WHERE noted_at <= ?)", {database_.forgotten_at()});
     const bool is_unique = !core::mutated(core::Mutant::inbox_without_key);
-    return run(
-        is_unique ? R"(INSERT INTO "$_inbox" VALUES (?, ?, ?, ?))"
-                  : R"(INSERT OR REPLACE INTO "$_inbox" VALUES (?, ?, ?, ?))",
-        {database_.options_.consumer, id.client, id.number, database_.env_.clock().wall().value});
+    return run(is_unique ? R"(INSERT INTO "#_inbox" VALUES (?, ?, ?, ?))"
+                         : R"(INSERT OR REPLACE INTO "#_inbox" VALUES (?, ?, ?, ?))",
+               {database_.inbox(), id.client, id.number, database_.env_.clock().wall().value});
 }
 
 void ApplicationDatabase::Transaction::store_offset(const core::TopicPartition& partition,

@@ -70,7 +70,11 @@ struct OutboxMessage {
 struct DatabaseOptions {
     std::string table;
     std::string file = {};      ///< without its `.db`; empty: named as the table
-    std::string consumer = {};  ///< whose inbox and offsets these are
+    std::string consumer = {};  ///< whose offsets these are
+    /// Follows `table` in the names of all tables but the inbox. Readers that share a database keep
+    /// their rows and their stored work apart with it.
+    std::string suffix = {};
+    std::string inbox = {};  ///< the name under which it notes records; empty: `consumer`
     /// How long the inbox remembers, by the machine's clock; none: for ever.
     std::optional<core::Duration> ttl = {};
 };
@@ -113,8 +117,11 @@ private:
                         std::unique_ptr<Connection> connection);
 
     DatabaseResult<void> make_tables();
-    /// `sql` with the table's name for each `$`.
+    /// `sql` with the table's name for each `#`, and with that and the suffix for each `$`.
     std::string name(std::string_view sql) const;
+    const std::string& inbox() const {
+        return options_.inbox.empty() ? options_.consumer : options_.inbox;
+    }
     /// What was noted up to then is forgotten.
     std::int64_t forgotten_at() const;
 

@@ -1,6 +1,6 @@
 #pragma once
 // A place outside the simulation for a disk's files, as its processes see them. Every change goes
-// there immediately. Timing, syncs and faults are still simulated.
+// there immediately, and so does every fsync. Timing and faults are still simulated.
 //
 // No call reports an error: a backing that cannot continue ends the program.
 
@@ -20,6 +20,7 @@ public:
     /// Pre: the file has these bytes.
     virtual core::Bytes read(std::int64_t position, std::int64_t count) = 0;
     virtual void resize(std::int64_t size) = 0;
+    virtual void sync() = 0;
     /// Gives a removed file a name again.
     virtual void restore(const std::string& path) = 0;
 };
@@ -35,6 +36,7 @@ public:
     virtual void remove(const std::string& path) = 0;
     /// Moves a file or a directory in one step.
     virtual void rename(const std::string& from, const std::string& to) = 0;
+    virtual void sync_directory(const std::string& path) = 0;
     /// A wiped disk has a new directory ID, which a later run must use too.
     virtual std::int32_t wipes() const = 0;
     virtual void set_wipes(std::int32_t count) = 0;

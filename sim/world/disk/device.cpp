@@ -36,6 +36,7 @@ core::Duration Device::write(std::uint64_t file, std::int64_t position, std::int
         size = std::max(size, position + count);
     }
     counters_.write_wait += held;
+    wait_ = {DeviceWait::Of::write, held};
     return held + copy_time(count);
 }
 
@@ -83,7 +84,8 @@ core::Duration Device::read(core::Instant now, std::uint64_t number, std::int64_
             next->first = cache_.find_missing(number, next->first, next->end);
         if (next->first < next->end) file.ahead.set_ready(fetch(now, number, *next));
     }
-    return copied + (ready - now);
+    wait_ = {DeviceWait::Of::read, ready - now};
+    return copied + wait_.length;
 }
 
 core::Duration Device::sync(core::Instant now, std::int64_t dirty_bytes) {
@@ -100,7 +102,22 @@ core::Duration Device::sync(core::Instant now, std::int64_t dirty_bytes) {
     if (dirty_bytes > 0) queue_.leave();
     ++counters_.syncs;
     counters_.sync_time += done - now;
+    wait_ = {DeviceWait::Of::sync, done - begun};
     return done - now;
+}
+
+void Device::recount(DeviceWait::Of of, core::Duration longer) {
+    if (of == DeviceWait::Of::write) counters_.write_wait += longer;
+    if (of == DeviceWait::Of::sync) counters_.sync_time += longer;
+}
+
+SpeedChange Device::set_slowdown(core::Instant now, std::int64_t factor) {
+    const SpeedChange change = queue_.set_slowdown(now, factor);
+    for (auto& [number, file] : files_) {
+        change.move(file.written);
+        file.ahead.change_speed(change);
+    }
+    return change;
 }
 
 void Device::prepare_sync(std::uint64_t file, std::vector<Request> dirty) {

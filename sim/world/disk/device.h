@@ -15,6 +15,7 @@
 
 #include <cstdint>
 #include <map>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -27,6 +28,13 @@ struct DeviceCounters {
     std::int64_t syncs = 0;
     core::Duration sync_time;   ///< that processes waited for them
     core::Duration write_wait;  ///< that writers waited because too much was dirty
+};
+
+/// The last part of an operation's cost, in which the process waits for the device.
+struct DeviceWait {
+    enum class Of : std::uint8_t { read, write, sync };
+    Of of = Of::read;
+    core::Duration length;
 };
 
 class Device {
@@ -51,6 +59,10 @@ public:
     core::Duration sync(core::Instant now, std::int64_t dirty_bytes);
     /// An operation on names.
     core::Duration call() const { return profile().call; }
+    /// That of the latest `write`, `read` or `sync`.
+    DeviceWait take_wait() { return std::exchange(wait_, {}); }
+    /// Corrects the counters when a wait turns out `longer` than it was counted.
+    void recount(DeviceWait::Of of, core::Duration longer);
 
     // --- What the disk tells of its files before a process is charged.
     /// The next `sync` is for this file: its dirty bytes lie there, one request each.
@@ -72,8 +84,9 @@ public:
     void forget(std::uint64_t file);
     void forget_all();
 
-    /// The device takes `factor` times as long from now on. Pre: factor >= 1.
-    void set_slowdown(std::int64_t factor) { queue_.set_slowdown(factor); }
+    /// The device takes `factor` times as long from `now` on. Processes that are waiting for it
+    /// must apply the result to their waits. Pre: factor >= 1.
+    SpeedChange set_slowdown(core::Instant now, std::int64_t factor);
     /// The machine lost its memory.
     void power_loss();
 
@@ -97,6 +110,7 @@ private:
     std::map<std::uint64_t, File> files_;
     Sync sync_;
     core::Duration held_;
+    DeviceWait wait_;
     DeviceCounters counters_;
 };
 

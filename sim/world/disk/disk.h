@@ -64,6 +64,7 @@ public:
 
     /// Continues with the files of `backing`, and keeps all files there. Pre: the disk is empty.
     void attach(std::shared_ptr<DiskBacking> backing);
+    DiskBacking* backing() const { return backing_.get(); }
 
     /// The power fails; no process may be running on it. Draws from `stream` only for
     /// `Keep::by_seed`, file after file in the order of their names. Returns which files lost
@@ -84,8 +85,6 @@ public:
 
     /// Writes that would need more than `bytes` in all fail with `full`.
     void set_capacity(std::int64_t bytes) { capacity_ = bytes; }
-    /// The device takes `factor` times as long from now on.
-    void set_slowdown(std::int64_t factor) { device_.set_slowdown(factor); }
     /// What it does wrong from now on.
     DiskFaults& faults() { return faults_; }
     /// The device does not answer: what is to be made durable waits.

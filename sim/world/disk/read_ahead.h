@@ -9,6 +9,7 @@
 // A read that continues nothing gets what it asked for, and leaves the window alone.
 
 #include "core/base/time.h"
+#include "sim/world/disk/speed_change.h"
 
 #include <cstdint>
 #include <optional>
@@ -34,6 +35,10 @@ public:
     void set_ready(core::Instant ready);
     /// When the page is there, if it was fetched by the window or the one before.
     core::Instant ready(std::int64_t page) const { return page < start_ ? before_ : ready_; }
+    void change_speed(const SpeedChange& change) {
+        change.move(ready_);
+        change.move(before_);
+    }
 
 private:
     void move_on(std::int64_t pages_max);

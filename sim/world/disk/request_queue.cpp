@@ -3,6 +3,7 @@
 #include "core/base/assert.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -84,9 +85,12 @@ core::Instant RequestQueue::when_written(std::int64_t count) const {
     return write->done;
 }
 
-void RequestQueue::set_slowdown(std::int64_t factor) {
+SpeedChange RequestQueue::set_slowdown(core::Instant now, std::int64_t factor) {
     ASSERT(factor >= 1);
-    slowdown_ = factor;
+    const SpeedChange change{now, std::exchange(slowdown_, factor), factor};
+    change.move(busy_until_);
+    for (Write& write : writes_) change.move(write.done);
+    return change;
 }
 
 void RequestQueue::power_loss() {

@@ -8,6 +8,7 @@
 
 #include "core/base/time.h"
 #include "sim/world/disk/profile.h"
+#include "sim/world/disk/speed_change.h"
 
 #include <cstdint>
 #include <deque>
@@ -51,8 +52,9 @@ public:
     /// When the first `count` of them are written. Pre: there are as many.
     core::Instant when_written(std::int64_t count) const;
 
-    /// Everything takes `factor` times as long from now on. Pre: factor >= 1.
-    void set_slowdown(std::int64_t factor);
+    /// Everything takes `factor` times as long from `now` on, including what is queued.
+    /// Pre: factor >= 1.
+    SpeedChange set_slowdown(core::Instant now, std::int64_t factor);
     void power_loss();
     const Counters& counters() const { return counters_; }
     /// Where the last request that was asked for ends, and when it is done.

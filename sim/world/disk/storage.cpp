@@ -99,7 +99,7 @@ StorageResult<void> DiskFile::write(std::int64_t position, core::BytesView bytes
     if (storage_.is_gone_) return failed(StorageError::gone);
     const auto count = static_cast<std::int64_t>(written);
     if (has_records_) disk_.copied().in_bytes += count;
-    host().charge(disk_.device().write(inode_->number, position, count));
+    storage_.charge_transfer(disk_.device(), disk_.device().write(inode_->number, position, count));
     if (is_reported(failure)) return refuse(Refusal::write);
     if (failure) mistreat(*failure, position, count);
     if (written < size) return refuse(Refusal::full);
@@ -116,7 +116,8 @@ StorageResult<core::Bytes> DiskFile::read(std::int64_t position, std::int64_t co
     const auto size = static_cast<std::int64_t>(bytes.size());
     if (has_records_) disk_.copied().out_bytes += size;
     const std::int64_t missed = disk_.device().pages_missed();
-    host().charge(disk_.device().read(host().now(), inode_->number, position, size));
+    storage_.charge_transfer(disk_.device(),
+                             disk_.device().read(host().now(), inode_->number, position, size));
     const bool needs_device = disk_.device().pages_missed() > missed;
     if (disk_.is_stalled() && needs_device) host().on_stalled(disk_);
     return bytes;
@@ -166,7 +167,8 @@ StorageResult<void> DiskFile::sync() {
     if (applied != Applied::none && was_dirty)
         host().on_durable(inode_->path, inode_->content.durable_size());
     if (storage_.is_gone_) return failed(StorageError::gone);
-    host().charge(disk_.device().sync(host().now(), dirty));
+    if (FileBacking* real = inode_->content.backing()) real->sync();
+    storage_.charge_transfer(disk_.device(), disk_.device().sync(host().now(), dirty));
     return {};
 }
 
@@ -186,6 +188,11 @@ Applied DiskStorage::begin_change(const Disk& disk) {
     is_gone_ = true;
     host_.on_killed();
     return kill_applied_;
+}
+
+void DiskStorage::charge_transfer(Device& device, core::Duration cost) {
+    host_.charge(cost);
+    if (const DeviceWait wait = device.take_wait(); wait.length.ns > 0) host_.on_wait(device, wait);
 }
 
 void DiskStorage::charge_call(Disk& disk) {
@@ -259,7 +266,8 @@ StorageResult<void> DiskStorage::sync_directory(std::string_view directory) {
     else if (applied == Applied::whole)
         disk.commit_names();
     if (is_gone_) return failed(StorageError::gone);
-    host_.charge(disk.device().sync(host_.now(), dirty));
+    if (DiskBacking* real = disk.backing()) real->sync_directory(std::string(directory));
+    charge_transfer(disk.device(), disk.device().sync(host_.now(), dirty));
     return {};
 }
 

@@ -23,6 +23,8 @@ public:
     virtual core::Instant now() const = 0;
     /// The current input takes `cost` longer.
     virtual void charge(core::Duration cost) = 0;
+    /// The latest charge ends with this wait, so it depends on the speed of the device.
+    virtual void on_wait(Device&, DeviceWait) {}
     /// From now on `size` bytes of the file `path` survive a power loss.
     virtual void on_durable(std::string_view path, std::int64_t size) = 0;
     /// The device of `disk` does not answer: the current input ends when it does again.
@@ -70,6 +72,8 @@ private:
     /// Counts an operation, and waits for the device. Returns how much of it is to be done.
     Applied begin_change(const Disk& disk);
     void charge_call(Disk& disk);
+    /// `cost` is that of the latest write, read or sync of `device`.
+    void charge_transfer(Device& device, core::Duration cost);
 
     Mounts mounts_;
     DiskHost& host_;

@@ -144,6 +144,13 @@ Verdict Injector::Impl::fire(Armed& armed, trace::EventId cause, const Hand* han
     effect->fault = armed.number;
     effect->fired = world_.emit(trace::FaultFired{armed.number, word, target}, cause);
     ++row(armed.number).fired;
+    // A fault that triggers itself never returns to the kernel, which therefore cannot count it.
+    constexpr std::int64_t firings_at_instant_max = 5'000;
+    if (std::exchange(armed.fired_at, world_.now()) != world_.now()) armed.firings_then = 0;
+    if (++armed.firings_then > firings_at_instant_max) {
+        row(armed.number).is_endless = true;
+        world_.get_stuck();
+    }
     consequences_.seed(armed.number, effect->fired);
 
     const FaultEffect* before = std::exchange(acting_, effect.get());

@@ -2,6 +2,7 @@
 // injector_impl.h.
 
 #include "sim/world/fault/injector_impl.h"
+#include "sim/world/fault/used_parts.h"
 
 #include <algorithm>
 #include <utility>
@@ -19,12 +20,16 @@ constexpr std::int64_t forward_steps = 1000;
 
 std::int64_t usual(Of of) { return of == Of::processor || of == Of::disk ? 1 : 0; }
 
+bool takes_time(const DiskProfile& device) {
+    return device.throughput > 0 || (device.latency + device.seek + device.rotation).ns > 0;
+}
+
 void set(World& world, const Alteration& altered, std::int64_t value, trace::EventId cause) {
     const NodeId node = altered.node;
     const DiskId disk{node, altered.disk};
     switch (altered.of) {
         case Of::processor: return world.set_cpu_factor(node, value);
-        case Of::disk: return world.disk(disk).set_slowdown(value);
+        case Of::disk: return world.set_disk_factor(disk, value);
         case Of::disk_silence:
             return value != 0 ? world.stall_disk(disk) : world.resume_disk(disk, cause);
         case Of::wall_clock: return world.set_clock_skew(node, core::Duration{value});
@@ -39,8 +44,24 @@ Verdict Injector::Impl::alter(const scenario::NodeRefs& refs, Of of, std::int64_
     return each_node(refs, doing, [&](NodeId node) { alter({node, of, value}, doing); });
 }
 
-void Injector::Impl::alter(const Alteration& altered, const Doing& doing) {
-    if (world_.has_process(altered.node)) {
+bool Injector::Impl::matters(const Alteration& altered) {
+    if (altered.value == usual(altered.of) && in_force(altered) == altered.value) return false;
+    const UsedParts used = parts_used_by(scenario_, world_.name(altered.node));
+    switch (altered.of) {
+        case Of::processor: return used.cpu;
+        case Of::disk:
+            return used.disk &&
+                   takes_time(world_.disk({altered.node, altered.disk}).device().profile());
+        case Of::disk_silence: return used.disk;
+        case Of::wall_clock: return used.wall_clock;
+        case Of::clock: return used.timers;
+    }
+    UNREACHABLE("an alteration of nothing");
+}
+
+void Injector::Impl::alter(Alteration altered, const Doing& doing) {
+    altered.matters = matters(altered);
+    if (altered.matters && world_.has_process(altered.node)) {
         touch_process(doing);
         doing.effect.meets_process = true;
     }
@@ -48,15 +69,19 @@ void Injector::Impl::alter(const Alteration& altered, const Doing& doing) {
     doing.effect.altered.push_back(altered);
 }
 
-/// It is again as usual, or as another fault that lasts has made it.
-void Injector::Impl::undo(const Alteration& altered, trace::EventId cause) {
+/// The usual value of that part, or the one that the latest active fault has given it.
+std::int64_t Injector::Impl::in_force(const Alteration& altered) const {
     std::int64_t value = usual(altered.of);
     for (const std::shared_ptr<FaultEffect>& effect : effects_)
         for (const Alteration& other : effect->altered)
             if (effect->active && other.node == altered.node && other.of == altered.of &&
                 other.disk == altered.disk)
                 value = other.value;
-    set(world_, altered, value, cause);
+    return value;
+}
+
+void Injector::Impl::undo(const Alteration& altered, trace::EventId cause) {
+    set(world_, altered, in_force(altered), cause);
 }
 
 Verdict Injector::Impl::act(const scenario::CpuSlow& slow, const Doing& doing) {
@@ -123,8 +148,9 @@ void Injector::Impl::note_start(const trace::Event& event) {
     if (!std::holds_alternative<trace::NodeStarted>(event.payload)) return;
     const NodeId node = node_id(event.node);
     for (const std::shared_ptr<FaultEffect>& effect : effects_) {
-        const bool is_altered =
-            std::ranges::find(effect->altered, node, &Alteration::node) != effect->altered.end();
+        const bool is_altered = std::ranges::any_of(effect->altered, [&](const Alteration& one) {
+            return one.node == node && one.matters;
+        });
         if (!effect->active || !is_altered || std::exchange(effect->meets_process, true)) continue;
         touch_soon(effect, event.id, trace::Touched::process);
     }

@@ -1,6 +1,7 @@
 // What faults do to processes and machines. See injector_impl.h.
 
 #include "sim/world/fault/injector_impl.h"
+#include "sim/world/fault/used_parts.h"
 
 #include <fmt/format.h>
 
@@ -82,7 +83,8 @@ Verdict Injector::Impl::act(const scenario::DiskFlush& flush, const Doing& doing
 
 Verdict Injector::Impl::act(const scenario::DiskFull& full, const Doing& doing) {
     return each_disk(full.node, full.log_dir, doing, [&](DiskId disk) {
-        if (world_.has_process(disk.node)) touch_process(doing);
+        if (world_.has_process(disk.node) && parts_used_by(scenario_, world_.name(disk.node)).disk)
+            touch_process(doing);
         world_.disk(disk).set_capacity(world_.disk(disk).used_bytes());
         doing.effect.full.push_back(disk);
     });

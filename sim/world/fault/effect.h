@@ -36,6 +36,7 @@ struct Alteration {
     Of of = Of::processor;
     std::int64_t value = 1;
     std::size_t disk = 0;  ///< which, of those that concern one (DiskId::number)
+    bool matters = false;  ///< a process on that machine can notice it
 };
 
 struct FaultEffect {

@@ -48,6 +48,8 @@ private:
         bool disarmed = false;
         std::int64_t matches = 0;
         core::RandomStream random;
+        core::Instant fired_at;
+        std::int64_t firings_then = 0;
     };
     /// The message about which the network asks.
     struct Hand {
@@ -148,7 +150,9 @@ private:
                       const DiskFailure& failure, const Doing& doing);
     Verdict alter(const scenario::NodeRefs& refs, Alteration::Of of, std::int64_t value,
                   const Doing& doing);
-    void alter(const Alteration& altered, const Doing& doing);
+    void alter(Alteration altered, const Doing& doing);
+    bool matters(const Alteration& altered);
+    std::int64_t in_force(const Alteration& altered) const;
     void touch_soon(const std::shared_ptr<FaultEffect>& effect, core::trace::EventId cause,
                     core::trace::Touched what);
     void note_start(const core::trace::Event& event);

@@ -313,7 +313,7 @@ void Injector::Impl::plan(core::Instant at, Work work) {
 }
 
 void Injector::Impl::run_due() {
-    while (agenda_.is_due(world_.now())) {
+    while (agenda_.is_due(world_.now()) && !world_.is_stuck()) {
         const Work work = agenda_.take();
         if (work.kind == Work::Kind::wait) continue;
         if (work.kind == Work::Kind::forward) {

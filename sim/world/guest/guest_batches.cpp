@@ -33,6 +33,15 @@ std::uint64_t content_of(const core::RecordView& record) {
     return hash;
 }
 
+/// Takes a copy of the reader, so that the caller's stays at the first record.
+std::uint64_t digest_of(core::RecordReader reader) {
+    std::uint64_t digest = 0;
+    core::RecordView record;
+    while (reader.next(record).value_or(false))
+        digest = core::hash_step(digest, content_of(record));
+    return digest;
+}
+
 /// Tells transactions of different producers or epochs apart; 0 outside a transaction.
 std::uint64_t scope_of(const core::BatchView& batch) {
     if (!batch.is_transactional()) return 0;
@@ -58,14 +67,15 @@ void for_each_numbered(const GuestBatch& batch, auto&& visit) {
 
 }  // namespace
 
-std::optional<GuestBatches::Place> GuestBatches::place_of(const core::BatchView& batch) {
+std::optional<GuestBatches::Place> GuestBatches::place_of(const core::BatchView& batch,
+                                                          std::uint64_t digest) {
     if (!batch.is_idempotent()) return std::nullopt;
     return Place{batch.producer_id(), batch.producer_epoch(), batch.base_sequence(),
-                 batch.record_count()};
+                 batch.record_count(), digest};
 }
 
-bool GuestBatches::has_succeeded(trace::Partition partition, const core::BatchView& batch) const {
-    const std::optional<Place> place = place_of(batch);
+bool GuestBatches::has_succeeded(trace::Partition partition,
+                                 const std::optional<Place>& place) const {
     const auto done = done_.find(partition);
     return place && done != done_.end() &&
            std::ranges::find(done->second, *place) != done->second.end();
@@ -75,14 +85,23 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
                                              const core::SharedBytes& records) {
     const auto view = core::BatchView::parse(records.view());
     if (!view || !view->check()) return std::nullopt;
-    if (has_succeeded(partition, *view)) return std::nullopt;
+    core::Bytes scratch;
+    auto reader = core::RecordReader::open(*view, scratch);
+    if (!reader) return std::nullopt;
+    const std::uint64_t digest = view->is_idempotent() ? digest_of(*reader) : 0;
+    const std::optional<Place> place = place_of(*view, digest);
+    if (has_succeeded(partition, place)) return std::nullopt;
     const core::ContentHash content = core::content_hash(*view);
-    if (std::optional<GuestBatch> again = recall(partition, *view, content)) {
+    if (std::optional<GuestBatch> again = recall(partition, *view, content, place)) {
         tracer.emit(trace::BatchRetried{partition, again->number, again->attempts, again->error});
         ++again->attempts;
         return again;
     }
-    GuestBatch batch{.partition = partition, .attempts = 1, .records = records, .content = content};
+    GuestBatch batch{.partition = partition,
+                     .attempts = 1,
+                     .records = records,
+                     .content = content,
+                     .digest = digest};
     struct Keyed {
         std::int64_t record;
         std::uint64_t key;
@@ -91,9 +110,6 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
     std::vector<Keyed> made;
     const bool has_open =
         open_records_.contains(partition) || unconfirmed_.awaits_retry(partition.topic);
-    core::Bytes scratch;
-    auto reader = core::RecordReader::open(*view, scratch);
-    if (!reader) return std::nullopt;
     // Of new records without a key there is nothing to tell but how many they are.
     const core::OrdinaryRecords plain{
         .earliest = core::WallTime{0}, .latest = core::WallTime{INT64_MAX}, .have_no_keys = true};
@@ -132,13 +148,13 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
 /// The open batch that this one is: the same bytes, or the same place in a producer's sequence.
 std::optional<GuestBatch> GuestBatches::recall(trace::Partition partition,
                                                const core::BatchView& batch,
-                                               core::ContentHash content) {
-    const std::optional<Place> place = place_of(batch);
+                                               core::ContentHash content,
+                                               const std::optional<Place>& place) {
     const auto is_same = [&](const GuestBatch& open) {
         if (open.is_of_earlier_life || open.partition != partition) return false;
         const auto view = core::BatchView::parse(open.records.view());
         return scope_of(*view) == scope_of(batch) &&
-               (open.content == content || (place && place == place_of(*view)));
+               (open.content == content || (place && place == place_of(*view, open.digest)));
     };
     const auto found = std::ranges::find_if(open_, is_same);
     if (found == open_.end()) return std::nullopt;
@@ -180,7 +196,8 @@ std::int64_t GuestBatches::recall_record(trace::Partition partition, std::uint64
 
 void GuestBatches::succeed(const GuestBatch& batch) {
     unconfirmed_.confirm(batch.contents);
-    const std::optional<Place> place = place_of(*core::BatchView::parse(batch.records.view()));
+    const std::optional<Place> place =
+        place_of(*core::BatchView::parse(batch.records.view()), batch.digest);
     if (!place) {
         recent_.push_back({batch.partition, batch.content, batch.contents.record_at(0)});
         if (recent_.size() <= recent_max) return;

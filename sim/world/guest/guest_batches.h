@@ -2,10 +2,11 @@
 // Which business records a program from outside sends: `my-app/3` is the third that it sent first.
 //
 // A library tells nobody when it sends something again; its bytes do. A batch that had no success
-// is kept until it has. An equal one (or one with its sequence number) is the same batch, sent
-// again; one with the number of what had success is nothing new, to its broker neither. A record
-// that is equal in topic, key, value, headers and timestamp to one without success is that record,
-// in whatever batch it comes: librdkafka puts back what failed among what is new.
+// is kept until it has. An equal one (or one with its sequence number and records) is the same
+// batch, sent again, also after a success. Other records with a used sequence number are new,
+// although a broker drops them as a retry. A record that is equal in topic, key, value, headers and
+// timestamp to one without success is that record, in whatever batch it comes: librdkafka puts back
+// what failed among what is new.
 // Neither holds across transactions: an application that repeats one sends new records.
 
 #include "core/base/error_code.h"
@@ -29,6 +30,8 @@ struct GuestBatch {
     core::ContentHash content;
     BatchContents contents;
     core::ErrorCode error = core::ErrorCode::none;  ///< why it had no success so far
+    /// With idempotence: of its records without their timestamps, which a retry may renew.
+    std::uint64_t digest = 0;
     bool is_of_earlier_life = false;  ///< its records may come again, but in a batch of this one
 };
 
@@ -57,19 +60,20 @@ public:
     const std::map<std::int64_t, std::int64_t>& repeated() const { return repeated_; }
 
 private:
-    /// Where in a producer's sequence a batch stands.
+    /// Where in a producer's sequence a batch stands, and what it has there.
     struct Place {
         core::ProducerId producer;
         core::ProducerEpoch epoch;
         core::Sequence first;
         std::int32_t count = 0;
+        std::uint64_t digest = 0;
         friend bool operator==(const Place&, const Place&) = default;
     };
     /// Nothing without idempotence.
-    static std::optional<Place> place_of(const core::BatchView& batch);
-    bool has_succeeded(core::trace::Partition partition, const core::BatchView& batch) const;
+    static std::optional<Place> place_of(const core::BatchView& batch, std::uint64_t digest);
+    bool has_succeeded(core::trace::Partition partition, const std::optional<Place>& place) const;
     std::optional<GuestBatch> recall(core::trace::Partition partition, const core::BatchView& batch,
-                                     core::ContentHash content);
+                                     core::ContentHash content, const std::optional<Place>& place);
     std::int64_t recall_record(core::trace::Partition partition, std::uint64_t hash);
     /// Its records are open no more. Returns how many were.
     std::int32_t close_records(const GuestBatch& batch);

@@ -20,7 +20,7 @@ void Kernel::run_until(core::Instant until) {
 }
 
 void Kernel::advance(core::Instant to) {
-    ASSERT(to >= now_ && pending_.first_time() >= to);
+    ASSERT(to >= now_ && next_time() >= to);
     now_ = to;
 }
 

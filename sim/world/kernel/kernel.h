@@ -7,12 +7,20 @@
 //
 // Every event carries a cause, a word that the user of the kernel gives a meaning (the id of a
 // trace event): while an event is handled, `cause()` is the one with which it was scheduled.
+//
+// Events that take next to no time can cause each other without end. After too many in one period
+// the kernel is stuck, and handles no event any more.
 
 #include "sim/world/kernel/pending_events.h"
 
 #include <vector>
 
 namespace brokerscope::sim {
+
+struct StepLimit {
+    std::uint64_t steps = UINT64_MAX - 1;
+    core::Duration period = core::nanoseconds(1);
+};
 
 /// Whom the kernel calls. Outlives the kernel's use of it.
 class Target {
@@ -56,8 +64,14 @@ public:
 
     /// Handles the next event if it is due at `limit` or before; moves the clock to it.
     bool step(core::Instant limit = core::Instant::never()) {
+        if (is_stuck()) return false;
         const PendingEvent* event = pending_.take(limit);
         if (event == nullptr) return false;
+        if (event->time >= period_end_) {
+            period_end_ = event->time + limit_.period;
+            steps_ = 0;
+        }
+        ++steps_;
         now_ = event->time;
         cause_ = event->cause;
         targets_[event->target]->on_due(event->argument);
@@ -68,7 +82,14 @@ public:
     /// Moves the clock alone. Pre: nothing is due before `to`, and `to` is not in the past.
     void advance(core::Instant to);
 
-    core::Instant next_time() { return pending_.first_time(); }
+    void limit_steps(StepLimit limit) { limit_ = limit; }
+    /// For a target that finds an endless loop within one event.
+    void get_stuck() { steps_ = UINT64_MAX; }
+    bool is_stuck() const { return steps_ > limit_.steps; }
+
+    core::Instant next_time() {
+        return is_stuck() ? core::Instant::never() : pending_.first_time();
+    }
     std::size_t pending() const { return pending_.size(); }
 
 private:
@@ -76,6 +97,9 @@ private:
 
     core::Instant now_;
     std::uint64_t cause_ = 0;
+    StepLimit limit_;
+    core::Instant period_end_{INT64_MIN};
+    std::uint64_t steps_ = 0;  ///< in this period
     PendingEvents pending_;
     std::vector<std::uint64_t> sequences_;  // by origin
     std::vector<Target*> targets_;

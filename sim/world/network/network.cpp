@@ -242,8 +242,9 @@ void SimNetwork::emit_lost(const Item& item) {
 void SimNetwork::put(std::uint32_t index, std::uint32_t to, Item&& item, std::int64_t bytes) {
     Connection& way = *connections_[index];
     Flow& flow = way.flows[to];
+    item.passage.bytes = bytes;
     const core::Instant due =
-        paths_.carry(way.sides[other(to)].node, way.sides[to].node, kernel_.now(), bytes);
+        paths_.carry(way.sides[other(to)].node, way.sides[to].node, kernel_.now(), item.passage);
     item.transit = due - kernel_.now();
     item.own_due = due;
     item.due = std::max(due, flow.last_due);

@@ -141,6 +141,8 @@ private:
         core::Instant due;
         core::Instant own_due;   ///< if nothing before it had to wait
         core::Duration transit;  ///< how long it is on its way
+        core::Duration delay;    ///< that a fault adds to `own_due`
+        Passage passage;         ///< ends at `own_due`
         core::trace::EventId cause = core::trace::no_event;
         core::trace::Message message;
         core::Frame frame;
@@ -224,6 +226,7 @@ private:
     /// Lets go what nobody holds, and where nothing is on its way: a long run has had many.
     void forget_if_over(std::uint32_t index);
     void detach_all(NodeId node, core::trace::EventId cause, bool reset);
+    void undo(NetworkChange change);
     void resume_flows();
 
     core::trace::EventId emit_closed(std::uint32_t index, std::uint32_t side,

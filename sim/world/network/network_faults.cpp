@@ -76,8 +76,10 @@ void SimNetwork::keep_back(Place place, const Verdict& verdict) {
     Item& item = flow.items[place.at];
     item.fault = verdict.fault;
     item.held = verdict.kind == Verdict::Kind::hold;
-    if (verdict.kind == Verdict::Kind::delay)
-        item.due = std::max(item.own_due + verdict.by, kernel_.now());
+    if (verdict.kind == Verdict::Kind::delay) {
+        item.delay = verdict.by;
+        item.due = std::max(item.own_due + item.delay, kernel_.now());
+    }
     events_.emit(item.message.from, item.cause,
                  trace::MessageHeld{item.message.message, verdict.fault});
     flow.arrived = std::min(flow.arrived, place.at);
@@ -93,6 +95,7 @@ void SimNetwork::release(Place place) {
     // Kept at its sender it still has the way before it; kept at its receiver it is there.
     const core::Duration way = item.judged ? core::Duration{} : item.transit;
     item.due = item.own_due = std::max(item.due, kernel_.now() + way);
+    item.delay = {};
     keep_monotone(flow);
     schedule_first(place.index, place.to);
 }
@@ -252,13 +255,54 @@ void SimNetwork::on_power(NodeId node, trace::EventId cause) {
 // --- Silence and its end.
 
 void SimNetwork::heal(NetworkChange change) {
-    paths_.heal(change);
+    undo(change);
     resume_flows();
 }
 
 void SimNetwork::heal_all() {
-    paths_.heal_all();
+    for (const NetworkChange change : paths_.changes()) undo(change);
     resume_flows();
+}
+
+/// The frames on a link that was slow continue at the speed that it has without `change`.
+void SimNetwork::undo(NetworkChange change) {
+    const core::Instant now = kernel_.now();
+    const auto users = paths_.free_links(change, now);
+    paths_.heal(change);
+    if (users.empty()) return;
+    struct InFlight {
+        NodeId from, to;
+        Item* item = nullptr;
+    };
+    std::vector<InFlight> in_flight;
+    std::vector<Place> flows;
+    for (std::uint32_t index = 0; index < connections_.size(); ++index)
+        for (std::uint32_t to = 0; to < 2; ++to) {
+            Connection& way = *connections_[index];
+            Flow& flow = way.flows[to];
+            const std::pair nodes(way.sides[other(to)].node, way.sides[to].node);
+            if (!users.contains(nodes)) continue;
+            flows.push_back({index, to});
+            for (std::size_t i = flow.arrived; i < flow.items.size(); ++i)
+                in_flight.push_back({nodes.first, nodes.second, &flow.items[i]});
+        }
+    std::ranges::stable_sort(in_flight, {}, [](const InFlight& one) {
+        return one.item->own_due - one.item->passage.travel;
+    });
+    for (const auto& [from, to, item] : in_flight) {
+        item->own_due = paths_.carry_on(from, to, now, item->own_due, item->passage);
+        item->due = item->own_due + item->delay;
+        // After a cut or a hold, it is sent again.
+        item->transit = std::min(item->transit, paths_.unhindered(from, to, item->message.bytes));
+    }
+    for (const Place& place : flows) {
+        Flow& flow = connections_[place.index]->flows[place.to];
+        flow.last_due = core::Instant{INT64_MIN};
+        keep_monotone(flow);
+        if (!flow.ticket) continue;
+        unschedule(flow);
+        schedule_first(place.index, place.to);
+    }
 }
 
 /// What waited for the end of a cut goes on: sent again, it is one latency away.
@@ -271,8 +315,10 @@ void SimNetwork::resume_flows() {
             if (flow.items[flow.arrived].held) continue;
             if (paths_.is_blocked(way.sides[other(to)].node, way.sides[to].node)) continue;
             for (std::size_t i = flow.arrived; i < flow.items.size(); ++i)
-                if (Item& item = flow.items[i]; item.due <= kernel_.now())
+                if (Item& item = flow.items[i]; item.due <= kernel_.now()) {
                     item.due = item.own_due = kernel_.now() + item.transit;
+                    item.delay = {};
+                }
             keep_monotone(flow);
             schedule_first(index, to);
         }

@@ -4,6 +4,7 @@
 #include "core/base/int128.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim {
 
@@ -17,6 +18,11 @@ core::Duration transmission(std::int64_t bytes, Bandwidth bandwidth) {
     const std::int64_t rest = bytes % bandwidth;
     const core::Int128 part = (core::Int128{rest} * second + bandwidth - 1) / bandwidth;
     return core::Duration{whole * second + static_cast<std::int64_t>(part)};
+}
+
+/// `amount` times `part` / `whole`, rounded up.
+std::int64_t scaled(std::int64_t amount, core::Duration part, core::Duration whole) {
+    return static_cast<std::int64_t>((core::Int128{amount} * part.ns + whole.ns - 1) / whole.ns);
 }
 }  // namespace
 
@@ -104,25 +110,78 @@ core::Instant Paths::Link::pass(core::Instant at, core::Duration took) {
     return busy_until;
 }
 
-core::Instant Paths::carry(NodeId from, NodeId to, core::Instant now, std::int64_t bytes) {
+const Latency* Paths::Path::slow_latency() const {
+    for (const Slowing& slowing : slowings | std::views::reverse)
+        if (slowing.latency) return &*slowing.latency;
+    return nullptr;
+}
+
+Bandwidth Paths::Path::bandwidth(const Link& link) const {
+    for (const Slowing& slowing : slowings | std::views::reverse)
+        if (slowing.bandwidth && &link == route.front()) return *slowing.bandwidth;
+    return link.bandwidth;
+}
+
+core::Instant Paths::carry(NodeId from, NodeId to, core::Instant now, Passage& passage) {
     const Path& way = path(from, to);
-    const Latency* slow_latency = nullptr;
-    const Bandwidth* slow_bandwidth = nullptr;
-    for (const Slowing& slowing : way.slowings) {
-        if (slowing.latency) slow_latency = &*slowing.latency;
-        if (slowing.bandwidth) slow_bandwidth = &*slowing.bandwidth;
-    }
+    const Latency* const slow_latency = way.slow_latency();
     core::Instant at = now;
+    core::Instant sent = now;
     for (Link* link : way.route) {
         const bool first = link == way.route.front();
-        const Bandwidth bandwidth = first && slow_bandwidth ? *slow_bandwidth : link->bandwidth;
-        at = link->pass(at, transmission(bytes, bandwidth));
+        const core::Duration took = transmission(passage.bytes, way.bandwidth(*link));
+        at = link->pass(at, took);
+        if (first) {
+            passage.sending = took;
+            sent = at;
+        }
         if (!slow_latency)
             at = at + link->latency.draw(link->stream);
         else if (first)
             at = at + slow_latency->draw(link->stream);
     }
+    passage.travel = at - sent;
+    passage.slow_latency = slow_latency ? std::optional(slow_latency->typical()) : std::nullopt;
     return at;
+}
+
+std::set<std::pair<NodeId, NodeId>> Paths::free_links(NetworkChange change, core::Instant now) {
+    std::set<std::pair<NodeId, NodeId>> users;
+    const auto found = changes_.find(change);
+    if (found == changes_.end()) return users;
+    for (const Pair& slowed : found->second.slowed) {
+        Link* const first = paths_.at(slowed)->route.front();
+        first->busy_until = std::min(first->busy_until, now);
+        for (const auto& [pair, way] : paths_) {
+            if (way->route.front() != first) continue;
+            users.emplace(NodeId{pair.first}, NodeId{pair.second});
+            // Later links are reserved for the time at which the slow frames would have come.
+            for (Link* link : way->route)
+                if (link->busy_from > now) link->busy_from = link->busy_until = now;
+        }
+    }
+    return users;
+}
+
+core::Instant Paths::carry_on(NodeId from, NodeId to, core::Instant now, core::Instant due,
+                              Passage& passage) {
+    if (const core::Duration unsent = due - passage.travel - now; unsent.ns > 0) {
+        if (unsent < passage.sending)
+            passage.bytes = scaled(passage.bytes, unsent, passage.sending);
+        return carry(from, to, now, passage);
+    }
+    if (due <= now || !passage.slow_latency || passage.slow_latency->ns == 0) return due;
+    const core::Duration latency = unhindered(from, to, 0);
+    passage.travel = core::Duration{scaled((due - now).ns, latency, *passage.slow_latency)};
+    passage.slow_latency = latency;
+    return now + passage.travel;
+}
+
+core::Duration Paths::unhindered(NodeId from, NodeId to, std::int64_t bytes) {
+    const Path& way = path(from, to);
+    core::Duration sum = way.slow_latency() ? way.slow_latency()->typical() : typical(from, to);
+    for (const Link* link : way.route) sum += transmission(bytes, way.bandwidth(*link));
+    return sum;
 }
 
 core::Duration Paths::typical(NodeId from, NodeId to) {
@@ -230,8 +289,9 @@ void Paths::heal(NetworkChange change) {
     undo(change, what);
 }
 
-void Paths::heal_all() {
-    while (!changes_.empty()) heal(changes_.begin()->first);
+std::vector<NetworkChange> Paths::changes() const {
+    const auto numbers = changes_ | std::views::keys;
+    return {numbers.begin(), numbers.end()};
 }
 
 }  // namespace brokerscope::sim

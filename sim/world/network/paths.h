@@ -7,7 +7,8 @@
 // each direction draws from its stream `link/FROM/TO`.
 //
 // Cuts and slow pairs are changes with a number, undone one by one; of several slowings of a pair
-// the latest holds.
+// the latest holds. When a slowing ends, the frames in flight continue at the speed that applies
+// then.
 
 #include "core/base/flat_map.h"
 #include "sim/world/kernel/kernel.h"
@@ -18,6 +19,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,6 +49,15 @@ struct NetworkOptions {
 /// Names a change of the network until it is healed.
 using NetworkChange = core::Id<struct NetworkChangeTag, std::int32_t>;
 
+/// The last two parts of a frame's time in flight. Before them, it waits for its first link.
+struct Passage {
+    std::int64_t bytes = 0;
+    core::Duration sending;  ///< while the first link transmits `bytes`
+    core::Duration travel;   ///< from then until it arrives
+    /// The typical latency of the slowing under which it was sent, if that sets one.
+    std::optional<core::Duration> slow_latency;
+};
+
 class Paths {
 public:
     using StreamMaker = std::function<core::RandomStream(const std::string& name)>;
@@ -58,7 +69,21 @@ public:
     void add_node(const std::string& name);
 
     /// When `bytes` that leave `from` at `now` are at `to`. Uses up the links' time and draws.
-    core::Instant carry(NodeId from, NodeId to, core::Instant now, std::int64_t bytes);
+    core::Instant carry(NodeId from, NodeId to, core::Instant now, std::int64_t bytes) {
+        Passage passage{.bytes = bytes};
+        return carry(from, to, now, passage);
+    }
+    /// The same for `passage.bytes`. Fills in the rest of `passage`.
+    core::Instant carry(NodeId from, NodeId to, core::Instant now, Passage& passage);
+    /// Call it before `change` is healed. Frees the links that it slows, and returns the senders
+    /// and receivers that use them. Their frames must then `carry_on`, in the order of
+    /// transmission.
+    std::set<std::pair<NodeId, NodeId>> free_links(NetworkChange change, core::Instant now);
+    /// When a frame that was `due` arrives at the current speed.
+    core::Instant carry_on(NodeId from, NodeId to, core::Instant now, core::Instant due,
+                           Passage& passage);
+    /// Without draws: how long `bytes` take at the current speed, if no link is busy.
+    core::Duration unhindered(NodeId from, NodeId to, std::int64_t bytes);
     /// Without draws: what it takes in the middle, for an empty frame.
     core::Duration typical(NodeId from, NodeId to);
     bool is_blocked(NodeId from, NodeId to);
@@ -76,7 +101,8 @@ public:
                        std::optional<Bandwidth> bandwidth);
     /// Undoes a change. Does nothing if it was undone before.
     void heal(NetworkChange change);
-    void heal_all();
+    /// Those that are not healed, oldest first.
+    std::vector<NetworkChange> changes() const;
 
 private:
     using Pair = std::pair<std::uint32_t, std::uint32_t>;
@@ -100,6 +126,10 @@ private:
         bool has_route = true;  ///< false: a link that it needs is down
         int blocks = 0;
         std::vector<Slowing> slowings;
+
+        /// Of the whole route, if a slowing replaces that of its links.
+        const Latency* slow_latency() const;
+        Bandwidth bandwidth(const Link& link) const;
     };
     struct Change {
         std::vector<Pair> blocked;

@@ -178,6 +178,11 @@ void Machine::emit_durable(const DurableContent& content, trace::EventId cause) 
     emit(trace::DiskSynced{file, content.size}, cause);
 }
 
+void Machine::set_cpu_factor(std::int64_t factor) {
+    const SpeedChange change{now(), std::exchange(cpu_factor_, factor), factor};
+    if (process_) process_->on_cpu_speed(change);
+}
+
 void Machine::set_clock_drift(std::int64_t parts_per_million) {
     clock_.set_drift(now(), parts_per_million);
     unschedule(timers_);
@@ -209,9 +214,8 @@ Ticket Machine::schedule_lane(core::Instant at, std::uint32_t lane, trace::Event
 /// One entry in the kernel for all timers. One that comes too early, because the timer it was for
 /// is no longer armed, finds nothing due and is put off.
 void Machine::schedule_timers() {
-    const core::Instant due = process_->next_timer();
-    if (due == core::Instant::never()) return;
-    const core::Instant at = std::max(clock_.world(due), now());
+    const core::Instant at = std::max(clock_.world(process_->next_timer()), now());
+    if (at == core::Instant::never()) return;
     if (timers_ && timers_->at <= at) return;
     unschedule(timers_);
     timers_ =

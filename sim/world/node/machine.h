@@ -35,6 +35,7 @@ struct Surroundings {
     SharedBlocks blocks;  ///< of all disks
     std::map<std::string, std::unique_ptr<Disk>, std::less<>> volumes;
     std::uint64_t inputs = 0;
+    NodeId last_active;
     std::function<void(NodeId)> input_ended;
     /// Killed processes: destroyed between the kernel's steps, when nothing of them runs.
     std::vector<std::unique_ptr<Process>> dead;
@@ -67,7 +68,8 @@ public:
     void flush_disk(core::trace::EventId cause);
     void on_disk_resumed(const Disk& disk);
     void wipe_disk(const Mount& mount, core::trace::EventId cause);
-    void set_cpu_factor(std::int64_t factor) { cpu_factor_ = factor; }
+    std::int64_t cpu_factor() const { return cpu_factor_; }
+    void set_cpu_factor(std::int64_t factor);
     void set_clock_drift(std::int64_t parts_per_million);
 
     // --- Host.

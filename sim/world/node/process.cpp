@@ -23,6 +23,7 @@ Match(Cases...) -> Match<Cases...>;
 Process::Process(Machine& machine, trace::EventId started)
     : machine_(machine),
       storage_(machine.mounts(), disk_port_),
+      work_time_(machine.clock().local(machine.now()), machine.cpu_factor()),
       started_(started),
       lanes_(static_cast<std::size_t>(machine.options().lanes)) {}
 
@@ -163,6 +164,7 @@ template <class Body>
 void Process::run_input(Lane& lane, trace::EventId cause, Body&& body) {
     ASSERT(!lane.busy && !current_ && lane.effects.empty(), "an input inside an input");
     ++machine_.world().inputs;
+    machine_.world().last_active = machine_.id();
     lane.busy = true;
     lane.cause = cause;
     lane.charge = {};
@@ -183,7 +185,9 @@ core::Duration Process::cpu_cost(const Lane& lane) const {
 
 void Process::finish_input(Lane& lane) {
     if (killed_) return;
-    lane.charge += machine_.compute(cpu_cost(lane));
+    const core::Duration computing = machine_.compute(cpu_cost(lane));
+    if (computing.ns > 0) lane.stretches.push_back({.from = lane.charge, .length = computing});
+    lane.charge += computing;
     lane.is_frame = false;
     lane.received = 0;
     machine_.schedule_writeback();
@@ -195,12 +199,55 @@ void Process::finish_input(Lane& lane) {
 
 /// The input ends when what it costs has passed.
 void Process::charge_lane(Lane& lane) {
-    if (lane.charge.ns > 0) {
-        const auto number = static_cast<std::uint32_t>(&lane - lanes_.data());
-        lane.ticket = machine_.schedule_lane(machine_.now() + lane.charge, number, lane.cause);
-    } else {
-        end_lane(lane);
+    if (lane.charge.ns == 0) return end_lane(lane);
+    lane.charged_from = machine_.now();
+    schedule_end(lane);
+}
+
+void Process::schedule_end(Lane& lane) {
+    const auto number = static_cast<std::uint32_t>(&lane - lanes_.data());
+    lane.ticket = machine_.schedule_lane(lane.charged_from + lane.charge, number, lane.cause);
+}
+
+/// Of `device`, or of the CPU if that is null.
+void Process::change_speed(Lane& lane, Device* device, const SpeedChange& change) {
+    const core::Duration passed = lane.ticket ? change.now - lane.charged_from : core::Duration{};
+    core::Duration shift;
+    for (Stretch& stretch : lane.stretches) {
+        const core::Duration left =
+            std::min(stretch.from + stretch.length - passed, stretch.length);
+        stretch.from += shift;
+        if (stretch.device != device || left.ns <= 0) continue;
+        const core::Duration room = std::max(SpeedChange::longest - lane.charge - shift, {});
+        const core::Duration longer = std::min(change.remaining(left) - left, room);
+        stretch.length += longer;
+        shift += longer;
+        if (device != nullptr)
+            device->recount(stretch.of, longer);
+        else
+            machine_.compute(longer);
     }
+    lane.charge += shift;
+    if (!lane.ticket || shift.ns == 0) return;
+    machine_.world().kernel.cancel(*lane.ticket);
+    schedule_end(lane);
+}
+
+void Process::on_disk_speed(Device& device, const SpeedChange& change) {
+    for (Lane& lane : lanes_) change_speed(lane, &device, change);
+}
+
+void Process::on_cpu_speed(const SpeedChange& change) {
+    for (Lane& lane : lanes_) change_speed(lane, nullptr, change);
+    work_time_.set_factor(now(), change.new_factor);
+    const auto due = [this](const core::Timer& timer) { return work_time_.local(timer.due()); };
+    timers_.move_work(due);
+    for (Lane& lane : lanes_)
+        for (Effect& effect : lane.effects)
+            if (auto* arm = std::get_if<Arm>(&effect))
+                if (const core::Timer* timer = timers_.work_timer(arm->ticket))
+                    arm->due = due(*timer);
+    machine_.schedule_timers();
 }
 
 void Process::on_disk_resumed(const Disk& disk) {
@@ -219,6 +266,7 @@ void Process::on_lane_ended(std::uint32_t number) {
 }
 
 void Process::end_lane(Lane& lane) {
+    lane.stretches.clear();
     if (paused_) {
         ended_while_paused_.push_back(static_cast<std::uint32_t>(&lane - lanes_.data()));
         return;
@@ -380,6 +428,12 @@ std::uint64_t Process::arm(core::Timer& timer, core::Instant due) {
     return ticket;
 }
 
+std::uint64_t Process::WorkClock::arm(core::Timer& timer, core::Instant due) {
+    const std::uint64_t ticket = process_.arm(timer, process_.work_time_.local(due));
+    process_.timers_.mark_as_work(ticket);
+    return ticket;
+}
+
 void Process::disarm(std::uint64_t ticket) { timers_.disarm(ticket); }
 
 void Process::listen(std::int32_t port) {
@@ -434,6 +488,11 @@ core::Instant Process::DiskPort::now() const {
 
 void Process::DiskPort::charge(core::Duration cost) {
     if (process_.current_) process_.current_->charge += cost;
+}
+
+void Process::DiskPort::on_wait(Device& device, DeviceWait wait) {
+    if (Lane* const lane = process_.current_)
+        lane->stretches.push_back({&device, wait.of, lane->charge - wait.length, wait.length});
 }
 
 void Process::DiskPort::on_durable(std::string_view path, std::int64_t size) {

@@ -9,6 +9,7 @@
 #include "sim/world/disk/storage.h"
 #include "sim/world/network/network.h"
 #include "sim/world/node/timer_queue.h"
+#include "sim/world/node/work_time.h"
 
 #include <cstdint>
 #include <deque>
@@ -46,6 +47,8 @@ public:
     void begin();
     core::Handler* handler() const { return handler_.get(); }
     DiskStorage& disk_storage() { return storage_; }
+    /// For work that an application spreads over timers: it runs more slowly while the CPU does.
+    core::Clock& work_clock() { return work_clock_; }
     bool listens_on(std::int32_t port) const;
     /// From now on deaf and dumb.
     void kill();
@@ -63,6 +66,10 @@ public:
     void on_lane_ended(std::uint32_t lane);
     /// What waits for the disk goes on.
     void on_disk_resumed(const Disk& disk);
+    /// Inputs that wait for `device` continue at its new speed.
+    void on_disk_speed(Device& device, const SpeedChange& change);
+    /// Inputs that are being computed, and the work clock, continue at the CPU's new speed.
+    void on_cpu_speed(const SpeedChange& change);
     /// When the next timer is due, by this machine's clock.
     core::Instant next_timer() { return timers_.first_due(); }
 
@@ -102,10 +109,19 @@ private:
     struct Exit {};
     using Effect = std::variant<Send, Connect, Close, Arm, Exit>;
 
+    /// A part of an input's charge that a slowdown affects.
+    struct Stretch {
+        const Device* device = nullptr;  ///< null: the CPU
+        DeviceWait::Of of = {};
+        core::Duration from;  ///< the charge before it
+        core::Duration length;
+    };
     struct Lane {
         bool busy = false;
         core::trace::EventId cause;
         core::Duration charge;
+        std::vector<Stretch> stretches;  ///< in order; empty once the charge has passed
+        core::Instant charged_from;      ///< valid with `ticket`
         bool is_frame = false;
         std::int64_t received = 0;         ///< bytes of the frame
         const Disk* stalled_by = nullptr;  ///< until it answers again
@@ -141,6 +157,7 @@ private:
         explicit DiskPort(Process& process) : process_(process) {}
         core::Instant now() const override;
         void charge(core::Duration cost) override;
+        void on_wait(Device& device, DeviceWait wait) override;
         void on_durable(std::string_view path, std::int64_t size) override;
         void on_stalled(const Disk& disk) override;
         void on_damaged(std::string_view path, std::int64_t position, std::int64_t bytes,
@@ -149,6 +166,19 @@ private:
         void on_killed() override;
 
     private:
+        Process& process_;
+    };
+
+    class WorkClock final : public core::Clock {
+    public:
+        explicit WorkClock(Process& process) : process_(process) {}
+        core::Instant now() const override { return process_.work_time_.at(process_.now()); }
+        core::WallTime wall() const override { return process_.wall(); }
+
+    private:
+        std::uint64_t arm(core::Timer& timer, core::Instant due) override;
+        void disarm(std::uint64_t ticket) override { process_.disarm(ticket); }
+
         Process& process_;
     };
 
@@ -168,6 +198,8 @@ private:
     void finish_input(Lane& lane);
     core::Duration cpu_cost(const Lane& lane) const;
     void charge_lane(Lane& lane);
+    void schedule_end(Lane& lane);
+    void change_speed(Lane& lane, Device* device, const SpeedChange& change);
     void end_lane(Lane& lane);
     void release_effects(Lane& lane);
     void apply(Lane& lane, Effect& effect);
@@ -183,6 +215,8 @@ private:
     DiskPort disk_port_{*this};
     DiskStorage storage_;
     TimerQueue timers_;
+    WorkTime work_time_;
+    WorkClock work_clock_{*this};
     std::unique_ptr<core::Handler> handler_;
     core::trace::EventId started_;
     std::deque<Input> inputs_;

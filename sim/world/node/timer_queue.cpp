@@ -30,6 +30,12 @@ void TimerQueue::insert(TimerTicket ticket, core::Instant due) {
     std::push_heap(heap_.begin(), heap_.end(), later);
 }
 
+void TimerQueue::move_work(const std::function<core::Instant(const core::Timer&)>& due) {
+    for (Entry& entry : heap_)
+        if (const core::Timer* timer = work_timer(entry.ticket)) entry.due = due(*timer);
+    std::make_heap(heap_.begin(), heap_.end(), later);
+}
+
 core::Timer& TimerQueue::finish(TimerTicket ticket) {
     ASSERT(is_armed(ticket));
     core::Timer& timer = *slot(ticket).timer;

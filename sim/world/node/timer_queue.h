@@ -9,6 +9,7 @@
 #include "core/trace/field_types.h"
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -23,6 +24,14 @@ public:
     /// Puts a ticket in the queue, if it is still armed.
     void insert(TimerTicket ticket, core::Instant due);
     void disarm(TimerTicket ticket);
+    /// Its timer runs on the work clock, so it moves when the CPU's speed changes.
+    void mark_as_work(TimerTicket ticket) { slot(ticket).is_work = true; }
+    /// The timer of such a ticket; null for any other.
+    const core::Timer* work_timer(TimerTicket ticket) const {
+        return is_armed(ticket) && slot(ticket).is_work ? slot(ticket).timer : nullptr;
+    }
+    /// Gives each of those in the queue the time that `due` returns for its timer.
+    void move_work(const std::function<core::Instant(const core::Timer&)>& due);
     bool is_armed(TimerTicket ticket) const { return slot(ticket).ticket == ticket; }
     /// The event that armed it. Pre: it is armed.
     core::trace::EventId cause(TimerTicket ticket) const { return slot(ticket).cause; }
@@ -43,6 +52,7 @@ private:
         core::Timer* timer = nullptr;
         TimerTicket ticket = 0;
         core::trace::EventId cause;
+        bool is_work = false;
     };
     struct Entry {
         core::Instant due;

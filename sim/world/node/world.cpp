@@ -139,6 +139,14 @@ void World::resume_disk(DiskId id, core::trace::EventId cause) {
             other->on_disk_resumed(resumed);
 }
 
+void World::set_disk_factor(DiskId id, std::int64_t factor) {
+    Device& device = disk(id).device();
+    const SpeedChange change = device.set_slowdown(now(), factor);
+    // Several machines may share the disk.
+    for (const std::unique_ptr<Machine>& any : machines_)
+        if (Process* process = any->process()) process->on_disk_speed(device, change);
+}
+
 void World::flip_bit(NodeId node, std::string_view path, std::int64_t position,
                      core::trace::EventId cause) {
     const InodePointer file = disk(node, path).find(path);

@@ -79,6 +79,12 @@ public:
     void run_before(core::Instant until);
     /// When the next thing happens; `never` if nothing will.
     core::Instant next_time() { return shared_.kernel.next_time(); }
+    /// See `Kernel`.
+    void limit_steps(StepLimit limit) { shared_.kernel.limit_steps(limit); }
+    void get_stuck() { shared_.kernel.get_stuck(); }
+    bool is_stuck() const { return shared_.kernel.is_stuck(); }
+    /// The node that had the latest input. Pre: there was one.
+    NodeId last_active() const { return shared_.last_active; }
     /// Does `action` at `when`. Pre: not in the past.
     ActionId at(core::Instant when, Rank rank, std::function<void()> action);
     /// Pre: it has not happened.
@@ -115,6 +121,8 @@ public:
     /// dropped with the process.
     void call(NodeId node, std::function<void(core::Handler&)> input,
               core::trace::EventId cause = core::trace::no_event);
+    /// See `Process::work_clock`. Pre: there is a process, whose life it shares.
+    core::Clock& work_clock(NodeId node) { return machine(node).process()->work_clock(); }
     /// For looking only, between steps; null if there is none.
     core::Handler* handler(NodeId node) const;
 
@@ -140,6 +148,8 @@ public:
                   core::trace::EventId cause);
     /// Pre: no process.
     void wipe_disk(DiskId id, core::trace::EventId cause = core::trace::no_event);
+    /// Work takes `factor` times as long from now on, including the rest of what has started.
+    void set_disk_factor(DiskId id, std::int64_t factor);
     void set_cpu_factor(NodeId node, std::int64_t factor) { machine(node).set_cpu_factor(factor); }
     void set_clock_skew(NodeId node, core::Duration skew) { machine(node).clock().set_skew(skew); }
     /// Moves the wall clocks of all machines forward. Timers and monotonic clocks are not affected.

@@ -17,9 +17,9 @@ clients:
     consumer: {group.id: accounts, auto.offset.reset: earliest, max.poll.records: 1}
     subscribe: invoices
     process: {takes: 50ms, effect: book, fails: [{record: sales/3, until: 20s}], on.error: stop}
-expect: {acked: 6, lost-effect: {book: 1}, lost-silent: 1, lost-acked: 0}
+expect: {guarantee: none, acked: 6, lost-effect: {book: 1}, lost-silent: 1, lost-acked: 0}
 variants:
   - name: commit-when-done
     title: Offsets are stored by hand after the work (enable.auto.offset.store=false)
     set: {clients.accounts.process.commit: after}
-    expect: {acked: 6, lost-effect: 0, lost-silent: 0}
+    expect: {guarantee: none, acked: 6, lost-effect: 0, lost-silent: 0}

@@ -19,4 +19,4 @@ clients:
     process: {takes: 1ms, effect: price, commit: after}
 faults:
   - {when: {record.processed: {node: billing, record: shop/1}}, do: {crash: billing}, for: 20s}
-expect: {acked: 102, reaches: [tombstone.made, records.compacted]}
+expect: {guarantee: none, acked: 102, reaches: [tombstone.made, records.compacted]}

@@ -13,8 +13,10 @@ from kafka import TopicPartition
 from kafka.admin import NewTopic
 from kafka.codec import has_lz4, has_snappy, has_zstd
 
-common: dict[str, Any] = {"bootstrap_servers": sys.argv[1].split(","), "client_id": sys.argv[2],
-                          "api_version_auto_timeout_ms": 20000}
+common: dict[str, Any] = {"bootstrap_servers": sys.argv[1].split(","), "client_id": sys.argv[2]}
+probes_version = "api_version_auto_timeout_ms" in KafkaProducer.DEFAULT_CONFIG  # before 3.0
+if probes_version:
+    common["api_version_auto_timeout_ms"] = 20000
 numbers_batches = "enable_idempotence" in KafkaProducer.DEFAULT_CONFIG  # from 2.1 on
 consumer: KafkaConsumer | None = None
 
@@ -34,8 +36,10 @@ def topics() -> dict[str, Any]:
 def connect(make: Any, **settings: Any) -> Any:
     """If a connection is lost during the version probe, kafka-python 2.0 may discard the ApiVersions
     response that it has already received, and take the broker for Kafka 0.9."""
-    while (client := make(**common, **settings)).config["api_version"] < (0, 11):
+    client = make(**common, **settings)
+    while probes_version and client.config["api_version"] < (0, 11):
         client.close()
+        client = make(**common, **settings)
     return client
 
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 
-from programs import go_suites
 from programs.suite import TOOLS, output_of
 from rig.clusters import BROKERS, Brokerscope, Cluster, Kafka, accepts_connections, free_ports
 
@@ -15,8 +13,7 @@ CLIENT_FILE = "client.properties"
 
 def build_kfake() -> Path:
     program = TOOLS / "kfake"
-    env = {key: value for key, value in os.environ.items() if key != "GOROOT"}
-    output_of([go_suites.go_command(), "build", "-o", program], HERE / "kfake", env)
+    output_of(["go", "build", "-o", program], HERE / "kfake")
     return program
 
 

@@ -9,37 +9,22 @@ import shutil
 import threading
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from functools import cache
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from .suite import FAIL, TOOLS, Layout, Result, Suite, output_of, run_for
 
-GO_VERSION = (1, 26, 8)
 FOLDER = TOOLS / "go-suites"
 
 
-def download(go: str | Path, module: str, to: Path) -> None:
+def download(module: str, to: Path) -> None:
     """Go's module cache is read-only, so the module is copied."""
     FOLDER.mkdir(parents=True, exist_ok=True)
-    source = json.loads(output_of([go, "mod", "download", "-json", module], FOLDER))["Dir"]
+    source = json.loads(output_of(["go", "mod", "download", "-json", module], FOLDER))["Dir"]
     shutil.rmtree(to, ignore_errors=True)
     shutil.copytree(source, to, copy_function=shutil.copyfile)
     output_of(["chmod", "-R", "u+w", to])
-
-
-@cache
-def go_command() -> str | Path:
-    """Debian's Go is too old for the suites, but it can download a newer one as a module."""
-    version, system, machine = output_of(["go", "env", "GOVERSION", "GOOS", "GOARCH"]).split()[-3:]
-    if tuple(map(int, re.findall(r"\d+", version)[:2])) >= GO_VERSION[:2]:
-        return "go"
-    name = "go{}.{}.{}".format(*GO_VERSION)
-    if not os.access(FOLDER / name / "bin/go", os.X_OK):
-        download("go", f"golang.org/toolchain@v0.0.1-{name}.{system}-{machine}", FOLDER / name)
-        output_of(["chmod", "-R", "u+x", FOLDER / name / "pkg/tool", FOLDER / name / "bin"])
-    return FOLDER / name / "bin/go"
 
 
 @dataclass
@@ -66,11 +51,10 @@ class GoSuite(Suite):
     def install(self) -> None:
         if self.program.exists():
             return
-        go = go_command()
-        download(go, self.module, self.source)
-        env = {key: value for key, value in os.environ.items() if key != "GOROOT"}
+        download(self.module, self.source)
+        env = os.environ | {"CGO_ENABLED": "0"}
         build = ["test", "-c", "-mod=mod", "-vet=off", f"-tags={self.tags}", "-o"]
-        output_of([go, *build, self.program, self.package], self.source, env | {"CGO_ENABLED": "0"})
+        output_of(["go", *build, self.program, self.package], self.source, env)
 
     def tests(self) -> list[str]:
         text = "".join(file.read_text() for file in (self.source / self.package).glob(self.files))

@@ -53,6 +53,8 @@ class Cluster(ABC):
         self.cleanup = ExitStack()
         self.folder = Path()
         self.processes: list[subprocess.Popen[bytes]] = []
+        # The record counts of new batches that it took for retries, by their sequence numbers.
+        self.dropped_batches: list[int] = []
 
     def __enter__(self) -> Self:
         with ExitStack() as self.cleanup:
@@ -228,7 +230,7 @@ class Brokerscope(Cluster):
                     "title": "Compared with Kafka",
                     "cluster": {"version": self.version, **cluster},
                     "clients": {},
-                    "expect": {},
+                    "expect": {"guarantee": "none"},
                 }
             )
         )

@@ -20,9 +20,9 @@ clients:
     subscribe: [orders]
 faults:
   - {at: 4s, do: {add-partitions: {topic: orders, to: 2}}}
-expect: {polled: 1}
+expect: {polled: 1, waiting: 1}
 variants:
   - name: no-interval
     title: The next heartbeat brings the partition
     set: {cluster.config: {group.consumer.assignment.interval.ms: 0}}
-    expect: {polled: 2}
+    expect: {polled: 2, waiting: 0}

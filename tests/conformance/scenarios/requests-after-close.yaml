@@ -11,4 +11,4 @@ clients:
     send: {topic: orders, count: 5, start: 1s, every: 500ms}
 faults:
   - {at: 1200ms, do: {cut: [shop, brokers]}, for: 8s}
-expect: {acked: 1}
+expect: {acked: 1, failed: 2}

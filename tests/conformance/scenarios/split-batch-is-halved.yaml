@@ -15,4 +15,4 @@ variants:
   - name: before-4-2
     title: The batch is resent until it times out
     set: {cluster.version: "4.1"}
-    expect: {acked: 0}
+    expect: {acked: 0, failed: 20}

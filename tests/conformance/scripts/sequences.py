@@ -77,6 +77,8 @@ def log(s: Session, dice: Dice) -> None:
                 if action != "write":
                     states[producer[0]] = (producer[1], producer[2] + len(new))
                     sent.append(data)
+            elif result["ErrorCode"] == 0:
+                s.cluster.dropped_batches.append(len(new))
 
 
 def classic(s: Session, dice: Dice) -> None:

@@ -177,12 +177,13 @@ TEST_F(Administration, who_asks_what_it_may_do_is_told) {
 
 // Java's consumer prints the message beside the error, and `null` where there is none.
 TEST_F(Administration, a_member_that_is_refused_is_told_why) {
-    ConsumerGroupHeartbeatRequest joins{.group_id = "billing",
-                                        .member_id = "one",
-                                        .rebalance_timeout_ms = 1'000,
-                                        .subscribed_topic_names = {{"orders"}},
-                                        .server_assignor = "nobody's",
-                                        .topic_partitions = {{}}};
+    ConsumerGroupHeartbeatRequest joins{
+        .group_id = "billing",
+        .member_id = "one",
+        .rebalance_timeout_ms = 1'000,
+        .subscribed_topic_names = {{"orders"}},
+        .server_assignor = "nobody's",
+        .topic_partitions = std::vector<ConsumerGroupHeartbeatRequest::TopicPartitions>{}};
     const auto refused = ask(coordinator_of("billing"), joins);
     EXPECT_EQ(refused.error_code, ErrorCode::unsupported_assignor);
     EXPECT_EQ(refused.error_message, "The assignor is not among group.consumer.assignors");

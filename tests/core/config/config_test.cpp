@@ -345,7 +345,7 @@ TEST(BrokerConfig, a_delay_of_64_bits_does_not_overflow_the_clock) {
     BrokerConfig broker;
     ASSERT_TRUE(broker.apply("log.retention.check.interval.ms", "9223372036854775807"));
     EXPECT_GT(broker.log_retention_check_interval, milliseconds(INT32_MAX));
-    EXPECT_LT(broker.log_retention_check_interval, Duration{INT64_MAX / 2});
+    EXPECT_EQ(Instant{1} + broker.log_retention_check_interval, Instant::never());
 }
 
 }  // namespace

@@ -82,9 +82,12 @@ TEST_F(Documents, a_setting_fixes_the_loss_and_is_undone) {
 TEST_F(Documents, a_failing_cell_opens_its_minimized_run_on_its_problem) {
     lines({"open loss-acks1-crash", "key F3", "expect at-least-once fails in", "expect Never tried",
            "expect own faults were left out", "click button:failure-1",
-           "expect Cause:", "expect In the branch"});
+           "expect was acknowledged, and then lost", "expect In the branch"});
     EXPECT_NE(score("lost"), "0");
     EXPECT_EQ(workspace.branches().size(), 2U);
+    const std::uint64_t own = workspace.branches().front().recording->hash();
+    lines({"click button:leaveView"});
+    EXPECT_EQ(workspace.recording().hash(), own);
 }
 
 TEST_F(Documents, a_record_is_found_by_its_value_and_the_stage_zooms_in_steps) {
@@ -162,8 +165,8 @@ TEST_F(Documents, the_audit_finds_a_loss_and_shows_it) {
            "click widget:auditText", "type acks=1", "click button:auditRun", "expect acks=all"});
     auto* page = window.findChild<gui::AuditPage*>();
     Q_EMIT page->findChild<QComboBox*>(u"auditWatch"_s)->activated(0);
-    lines({"wait idle", "expect Cause:", "click button:door-audit", "expect Save the report",
-           "click widget:auditText", "type 1", "refuse Save the report"});
+    lines({"wait idle", "expect was acknowledged, and then lost", "click button:door-audit",
+           "expect Save the report", "click widget:auditText", "type 1", "refuse Save the report"});
 }
 
 TEST_F(Documents, the_library_opens_before_it_is_read_and_every_menu_fits_a_low_screen) {

@@ -67,13 +67,36 @@ private:
     QTemporaryDir folder_;
 };
 
+TEST_F(EditedFile, with_a_mistake_opens_in_the_editor_at_that_line_and_is_saved_once_it_is_right) {
+    line(u"open dup-lost-response"_s);
+    write(QString::fromUtf8(shop_file).replace(u"count: 10"_s, u"count: x10"_s));
+    script.step(u"open "_s + path());
+    lines({"wait idle", "expect Line 11:", "key Delete", "wait idle"});
+    window.flushEditor();
+    lines({"wait idle"});
+    EXPECT_EQ(sent(), 10);
+    EXPECT_EQ(window.findChild<gui::Editing*>()->ownFile(), path());
+}
+
+TEST_F(EditedFile, typing_that_does_not_run_returns_with_its_branch) {
+    auto& editing = *window.findChild<gui::Editing*>();
+    editing.setText(editing.text().replace(u"count: 10"_s, u"count: 5"_s));
+    lines({"wait idle"});
+    editing.setText(editing.text() + u"unfinished: ["_s);
+    workspace.undo();
+    EXPECT_FALSE(editing.text().contains(u"unfinished"_s));
+    workspace.redo();
+    EXPECT_TRUE(editing.text().endsWith(u"unfinished: ["_s));
+    EXPECT_FALSE(editing.errors().empty());
+}
+
 TEST_F(EditedFile, typing_reruns_at_the_same_time_with_the_actions_and_shows_errors_at_their_line) {
     act();
     lines({"seek 3s", "click button:edit"});
     editor().goTo(11, 35);
-    lines({"key Backspace", "type x", "expect Line 11:", "expect last text that was valid"});
+    lines({"key Shift+Left", "type x", "expect Line 11:", "expect last text that was valid"});
     EXPECT_EQ(sent(), 10);
-    lines({"key Backspace", "type 2", "refuse Line 11:", "expect shop.yaml, not saved"});
+    lines({"key Shift+Left", "type 2", "refuse Line 11:", "expect shop.yaml, not saved"});
     EXPECT_EQ(sent(), 20);
     EXPECT_EQ(faults_in(workspace), 3U);
     EXPECT_EQ(workspace.playback()->time(), core::Instant{core::seconds(3).ns});

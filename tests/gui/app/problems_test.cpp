@@ -75,7 +75,7 @@ TEST_F(ProblemsOnScreen, the_recording_of_a_crash_test_opens_on_the_record_that_
 TEST_F(ProblemsOnScreen, a_file_opens_on_its_loss_with_the_cause_and_the_whole_timeline) {
     open("marketplace.yaml");
     lines({"expect 3 acknowledged records lost", "expect before the record was replicated (acks=1)",
-           "expect Problems 2", "expect checkout completed no send", "expect 18.125 s / 28.750 s"});
+           "expect Problems 2", "expect checkout could not send", "expect 18.125 s / 28.750 s"});
     EXPECT_TRUE(has("mark:lost:cashier/43:payments/1@broker-3"));
     EXPECT_TRUE(has("node:cashier"));
     EXPECT_FALSE(has("node:clickstream"));
@@ -88,10 +88,11 @@ TEST_F(ProblemsOnScreen, a_file_opens_on_its_loss_with_the_cause_and_the_whole_t
 
 TEST_F(ProblemsOnScreen, counts_and_lost_records_can_be_clicked) {
     open("marketplace.yaml");
-    lines({"click button:score:sent", "expect 117 booked once", "refuse Cause:", "key End",
-           "click button:score:lost",
-           "expect Cause:", "click mark:lost:cashier/46:payments/1@broker-3",
-           "expect broker-2 writes cashier/46", "click node:broker-1", "expect Broker ID"});
+    lines({"click button:score:sent", "expect 117 booked once",
+           "refuse before the record was replicated", "key End", "click button:score:lost",
+           "expect before the record was replicated",
+           "click mark:lost:cashier/46:payments/1@broker-3", "expect broker-2 stores cashier/46",
+           "click node:broker-1", "expect Broker ID"});
 }
 
 TEST_F(ProblemsOnScreen, tracks_show_the_outage_of_its_partition_and_zoom_around_the_cursor) {
@@ -117,7 +118,7 @@ TEST_F(ProblemsOnScreen, play_skips_to_the_loss_and_says_so_unless_the_clock_is_
 
 TEST_F(ProblemsOnScreen, the_fix_is_applied_undone_and_compared) {
     open("marketplace.yaml");
-    lines({"click button:applyFix", "expect lost-acked goes from 3 to 0", "expect Problems 1"});
+    lines({"click button:applyFix", "expect Same faults: nothing is lost", "expect Problems 1"});
     EXPECT_TRUE(workspace.playback()->playing());
     EXPECT_EQ(milliseconds(), 7999);
     EXPECT_EQ(workspace.recording().report().verdict, sim::RunVerdict::as_expected);
@@ -190,9 +191,14 @@ TEST_F(ProblemsOnScreen, every_library_scenario_shows_its_finding_and_its_cause)
         std::vector<std::string> listed;
         for (const sim::ListedProblem& problem : problems().list())
             listed.insert(listed.end(), problem.checks.begin(), problem.checks.end());
-        for (const sim::CheckRow& row : workspace.recording().report().checks)
-            EXPECT_TRUE(row.found == 0 || !row.is_asked || std::ranges::count(listed, row.name) > 0)
-                << row.name;
+        for (const sim::CheckRow& row : workspace.recording().report().checks) {
+            if (row.found == 0 || !row.is_asked) continue;
+            // A record that was lost before its side effect is listed once, where it was lost.
+            if (!row.kinds.empty() && std::ranges::all_of(row.kinds, &sim::CheckRow::Kind::follows))
+                EXPECT_FALSE(listed.empty()) << row.name;
+            else
+                EXPECT_GT(std::ranges::count(listed, row.name), 0) << row.name;
+        }
         if (listed.empty()) continue;
         ++with_problems;
         for (const char* size : {"resize 1366x768", "resize 960x540"}) {

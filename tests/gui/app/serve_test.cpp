@@ -5,6 +5,7 @@
 #include "gui/panels/serve_bar.h"
 #include "sim/session/replay.h"
 #include "tests/gui/support/scripted_window.h"
+#include "tests/support/paths.h"
 #include "tests/support/real_client.h"
 
 #include <QDeadlineTimer>
@@ -115,6 +116,17 @@ TEST_F(Serving, the_picture_of_the_last_cluster_does_not_steer_the_next) {
     it.workspace.playback()->seek(then);
     it.window.findChild<gui::ServeBar*>()->toggle();
     EXPECT_FALSE(it.window.acting().act("node:my-app", "crash"));
+}
+
+TEST(Serve, opens_no_port_without_the_security_that_the_scenario_asks_for) {
+    ScriptedWindow it;
+    QString complaint;
+    QObject::connect(&it.workspace, &gui::Workspace::failed,
+                     [&](const QString& why) { complaint = why; });
+    it.window.openScenario(gui::toQt(source_path("tests/inputs/files/secured.yaml")), {});
+    it.lines({"wait idle", "key Ctrl+K"});
+    EXPECT_TRUE(complaint.contains(QStringLiteral("Not served"))) << gui::fromQt(complaint);
+    EXPECT_FALSE(it.window.findChild<QWidget*>(QStringLiteral("serveBar"))->isVisible());
 }
 
 TEST(Serve, shows_the_next_cluster_too) {

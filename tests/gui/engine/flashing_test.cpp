@@ -3,7 +3,6 @@
 
 #include "gui/engine/playback.h"
 
-#include "sim/picture/scene/logs/logs.h"
 #include "sim/picture/stage/stage.h"
 #include "tests/gui/support/recordings.h"
 
@@ -80,7 +79,8 @@ TEST_P(Flashing, is_never_seen_at_the_ordinary_pace) {
         const sim::scene::Theme& theme = sim::scene::light_theme();
         const sim::scene::Moment moment = playback.moment();
         stage.see(now, sim::stage::draw(moment, {theme, "en", {1280, 480}, {}, {}, {}}));
-        logs.see(now, sim::scene::logs(moment, {theme, "en", {1280, 320}, {}, {}, {}}));
+        logs.see(now, sim::stage::draw(moment, {theme, "en", {1280, 320}, {}, {}, {}},
+                                       {.zoom = "orders/0"}));
     }
 }
 

@@ -10,4 +10,4 @@ clients:
   worker: {share-consumer: {group.id: workers}, subscribe: orders}
 faults:
   - {when: {share.acquired: {}}, do: {power-loss: broker-1}, for: 48s}
-expect: {}
+expect: {guarantee: none}

@@ -34,4 +34,4 @@ faults:
   - {when: {message.sent: {api: Produce, kind: request}}, do: {answer: NOT_ENOUGH_REPLICAS}}
   - {when: {txn.ending: {}}, do: {shutdown: shop}, for: 11658ms}
   - {at: 388ms, do: {reassign: {partition: orders/0, replicas: [2, 1], throttle: 20KB/s}}}
-expect: {}
+expect: {guarantee: none}

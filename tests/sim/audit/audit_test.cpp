@@ -25,7 +25,7 @@ TEST(Audit, a_power_loss_defeats_the_safe_settings_until_every_write_is_flushed)
     EXPECT_EQ(loss.possible, true);
     ASSERT_EQ(loss.fix.size(), 1U);
     EXPECT_EQ(loss.fix[0].spelled.text, "log.flush.interval.messages=1");
-    EXPECT_THAT(loss.advice, Contains(HasSubstr("without fsync")));
+    EXPECT_THAT(loss.advice, Contains(HasSubstr("An fsync for every write")));
     EXPECT_EQ(result.required.at(0).holds, false);
 }
 

@@ -1,6 +1,6 @@
 // Every translation fits its English pattern, and the formatter uses it.
 
-#include "sim/language/speech.h"
+#include "sim/language/plural.h"
 
 #include <gtest/gtest.h>
 
@@ -47,8 +47,6 @@ bool is_english_grammar(std::string_view english, const std::string& name,
     static const std::set<std::pair<std::string_view, std::string_view>> listed{
         {"; {0} {1} guaranteed in no run{2}: {3}", "1"},
         {"Rebalance ({0}): {1} {3} for {2} to {4}.", "3"},
-        {"{0} partition{1} {2} paused for {3}{4}.", "2"},
-        {"{0} partition{1} {2} paused for {3}{4}.", "3"},
         // It describes the check, and that description exists only in English.
         {"  allowed: {0} in {1} of {2} ({3})\n      first with seed {4}: {5}\n", "3"}};
     return placeholder.is_suffix || name == "them" || listed.contains({english, name});
@@ -90,6 +88,17 @@ TEST(Speech, fills_in_the_pattern_of_its_language) {
     EXPECT_EQ(Speech("zh")("{} records", 3), "3 条消息");
     EXPECT_EQ(Speech("zh")("group {group}", {{"group", "billing"}}), "组 billing");
     EXPECT_EQ(translations("{} records", 3).in("zh"), "3 条消息");
+}
+
+TEST(Speech, a_number_selects_the_form_of_its_language) {
+    constexpr PluralMessage cycles = msgs("{n} read cycle", "{n} read cycles");
+    for (const char* language : {"en", "xx"}) {
+        EXPECT_EQ(with_count(Speech(language), cycles, 0), "0 read cycles");
+        EXPECT_EQ(with_count(Speech(language), cycles, 1), "1 read cycle");
+    }
+    EXPECT_EQ(with_count(Speech("zh"), cycles, 1), "1 处读取成环");
+    EXPECT_EQ(with_count(Speech("zh"), cycles, 2), "2 处读取成环");
+    EXPECT_EQ(with_count(Speech("zh"), msgs("{n} {of}", "{n} {of}s"), 1, {{"of", "cat"}}), "1 cat");
 }
 
 TEST(Speech, a_context_tells_two_meanings_apart) {

@@ -284,6 +284,56 @@ void visit(Progress& progress, const std::function<void(LessonPlayer&)>& act) {
     progress = read_answers(progress.to_json()).value();
 }
 
+Mark graded_quizzes(const Progress& progress) {
+    std::vector marks{mark_of(read_answers(progress.to_json()).value(), "a")};
+    EXPECT_TRUE(grade_quizzes(marks, built_in_course(), always));
+    return marks[0];
+}
+
+TEST(Challenges, count_only_if_their_actions_solve_them) {
+    const Lesson& lesson = *built_in_course().find("once-or-twice");
+    const auto is_challenge = [](const Step& step) {
+        return std::holds_alternative<Try>(step.what);
+    };
+    const auto step = static_cast<std::size_t>(std::ranges::find_if(lesson.steps, is_challenge) -
+                                               lesson.steps.begin());
+    Lesson up_to_it = lesson;
+    up_to_it.steps.resize(step + 1);
+    Progress progress;
+    progress.lessons[lesson.id].steps.assign(step + 1, {.attempts = 1, .reached = true});
+    EXPECT_EQ(graded_quizzes(progress).reached, 0U);
+    progress.lessons[lesson.id].steps.back().moves = solution_moves(up_to_it).value();
+    EXPECT_EQ(graded_quizzes(progress).reached, 1U);
+}
+
+TEST(Challenges, the_player_keeps_what_the_teacher_replays) {
+    std::size_t solved = 0;
+    for (const Lesson& lesson : built_in_course().lessons)
+        for (std::size_t step = 0; step < lesson.steps.size() && solved < 8; ++step) {
+            const auto* task = std::get_if<Try>(&lesson.steps[step].what);
+            if (task == nullptr || task->solution.size() != 1 || !task->solution_sets.empty())
+                continue;
+            LessonPlayer player(prepare(lesson).value());
+            player.stand_at(step);
+            const auto run = player.target().recording;
+            const auto* at = std::get_if<scenario::AtInstant>(&task->solution[0].trigger);
+            Lesson up_to_it = lesson;
+            up_to_it.steps.resize(step + 1);
+            const auto clicks = solution_moves(up_to_it);
+            if (at == nullptr || !clicks) continue;
+            const scenario::Fault click =
+                *scenario::load_fault(clicks->actions[0], run->scenario());
+            player.student_acted(Recording::act(*run, at->at, click.action, click.end));
+            player.arrived();
+            Progress progress;
+            progress.note(player);
+            const std::size_t seen = player.records()[step].reached ? 1 : 0;
+            EXPECT_EQ(graded_quizzes(progress).reached, seen) << lesson.id;
+            solved += seen;
+        }
+    EXPECT_GE(solved, 3U);
+}
+
 TEST(Quizzes, an_answer_counts_at_first_sight) {
     Progress peeks, errs;
     visit(peeks, &LessonPlayer::pass);
@@ -294,7 +344,7 @@ TEST(Quizzes, an_answer_counts_at_first_sight) {
             player.arrived();
         });
     const std::vector marks{mark_of(peeks, "a"), mark_of(errs, "b"), mark_of(errs, "c")};
-    EXPECT_THAT(marks_csv(marks), HasSubstr("\na,0,0,0,0,0,1,0,,,0\nb,0,1,0,0,0,0,0,,,0\n"));
+    EXPECT_THAT(marks_csv(marks), HasSubstr("\na,0,0,0,0,0,1,0,,,0,0\nb,0,1,0,0,0,0,0,,,0,0\n"));
     EXPECT_THAT(questions_csv(by_question(marks, built_in_course(), "en")),
                 HasSubstr("shop do?,2,0,1,Ask the broker whether it has order 3,2,,,,\n"));
 }

@@ -3,8 +3,8 @@
 #include "sim/lessons/lint/rules.h"
 #include "sim/lessons/model/new_lesson.h"
 #include "sim/lessons/play/setting_names.h"
-#include "sim/lessons/publish/html_page.h"
 #include "sim/lessons/publish/page.h"
+#include "sim/lessons/publish/written_lesson.h"
 #include "tests/sim/lessons/lessons.h"
 
 #include <gmock/gmock.h>

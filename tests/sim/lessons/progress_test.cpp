@@ -27,12 +27,16 @@ TEST(ProgressFile, of_the_first_version_comes_back_whole) {
     const auto progress = Progress::from_json(text);
     ASSERT_TRUE(progress.has_value()) << progress.error();
     text.at(text.find('1')) = '2';  // the version
-    EXPECT_EQ(progress->to_json(), text);
+    // Version 2 would have the moves of a solved challenge, so it says where they are missing.
+    const std::string mark = ",\n          \"lacks_moves\": true";
+    std::string written = progress->to_json();
+    while (written.contains(mark)) written.erase(written.find(mark), mark.size());
+    EXPECT_EQ(written, text);
     EXPECT_TRUE(progress->finished("crash-before-commit"));
     EXPECT_FALSE(progress->finished("from-outside"));
     Progress without_file = *progress;
     without_file.file.clear();
-    EXPECT_EQ(without_file.to_json(), text) << "everything in it is known";
+    EXPECT_EQ(without_file.to_json(), progress->to_json()) << "everything in it is known";
 }
 
 constexpr std::string_view newer = R"({"version": 3, "name": "Ann", "lessons": {
@@ -65,8 +69,9 @@ TEST(Marks, are_one_line_a_student) {
     const Mark mark = mark_of(*answers, "folder/x.json");
     EXPECT_EQ(
         marks_csv({mark}),
-        "name,finished,answered,right,hints,challenges,revealed,labs,student,problem,questions\n"
-        "\"Ada, the =1st\",1,2,1,2,1,0,0,,,0\n");
+        "name,finished,answered,right,hints,challenges,revealed,labs,student,problem,questions,"
+        "unchecked\n"
+        "\"Ada, the =1st\",1,2,1,2,1,0,0,,,0,0\n");
     EXPECT_EQ(mark_of({}, "folder/Grace.json").name, "Grace");
     EXPECT_EQ(csv_field("=1+1"), "'=1+1") << "a spreadsheet would compute it";
     const auto again = Progress::from_json(answers->to_json());

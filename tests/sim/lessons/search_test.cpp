@@ -3,16 +3,12 @@
 #include "sim/lessons/model/written_text.h"
 #include "sim/lessons/play/search_index.h"
 #include "sim/lessons/play/search_tokens.h"
-#include "sim/lessons/publish/search_json.h"
 #include "sim/session/library.h"
 #include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <unistd.h>
 
-#include <cstdio>
-#include <cstdlib>
 #include <fstream>
 
 namespace brokerscope::sim::lesson {
@@ -33,11 +29,6 @@ std::string first_for(std::string_view question) {
     return found.empty() ? "nothing" : found.front();
 }
 
-bool node_succeeds(const std::string& arguments) {
-    // NOLINTNEXTLINE(bugprone-command-processor): the shell looks Node.js up in PATH
-    return std::system(("node " + arguments).c_str()) == 0;
-}
-
 /// The expected lessons, and the question.
 std::vector<std::pair<std::string, std::string>> kept_questions() {
     std::vector<std::pair<std::string, std::string>> all;
@@ -54,27 +45,6 @@ TEST(Search, puts_the_right_lesson_first) {
     for (const auto& [expected, question] : questions)
         EXPECT_THAT("|" + expected + "|", testing::HasSubstr("|" + first_for(question) + "|"))
             << question;
-}
-
-TEST(Search, the_web_page_ranks_the_same_after_every_keystroke) {
-    ASSERT_TRUE(node_succeeds("--version >/dev/null 2>&1")) << "needs Node.js";
-    const std::string path = testing::TempDir() + "search_test_" + std::to_string(getpid()) + ".js";
-    std::ofstream script(path);
-    script
-        << text_of_file(source_path("sim/picture/export/page/search.js")).value_or("")
-        << "const find = lessonSearch(" << search_json(course_index()) << ");\n"
-        << "const same = (q, ids) => require('assert').equal(find(q).join(' '), ids.trim(), q);\n";
-    for (const auto& [expected, question] : kept_questions())
-        for (std::size_t size = 1; size <= question.size(); ++size) {
-            if ((static_cast<unsigned char>(question[size]) & 0xc0) == 0x80) continue;
-            const std::string typed = question.substr(0, size);
-            script << "same(`" << typed << "`, `";
-            for (const std::string& id : course_index().find(typed)) script << id << ' ';
-            script << "`);\n";
-        }
-    script.close();
-    EXPECT_TRUE(node_succeeds("'" + path + "'"));
-    std::remove(path.c_str());
 }
 
 TEST(Search, finds_every_lesson_by_its_title) {

@@ -1,4 +1,4 @@
 brokerscope_test(sim/pages
-    SOURCES laboratory_test.cpp
+    SOURCES kept_work_test.cpp laboratory_test.cpp
     DEPENDS sim/pages core/base
     LIBRARIES fmt::fmt)

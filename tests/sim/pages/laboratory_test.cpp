@@ -1,38 +1,13 @@
-// The web app's engine through its JSON entry point, without a browser.
+// Links, lessons and pictures of the web app.
 
-#include "sim/pages/laboratory.h"
-#include "tests/support/shell.h"
-
-#include <gmock/gmock.h>
-#include <gtest/gtest.h>
-#include <nlohmann/json.hpp>
+#include "tests/sim/pages/web_engine.h"
 
 #include <set>
 
 namespace brokerscope::sim::web {
 namespace {
 
-using Json = nlohmann::json;
 using testing::HasSubstr;
-
-class WebEngine : public testing::Test {
-protected:
-    Json call(const std::string& name, Json request = Json::object()) {
-        request["do"] = name;
-        return Json::parse(laboratory_.handle(request.dump()));
-    }
-    Json open(const Json& place) { return call("open", {{"place", place}}); }
-    Json frame(double seconds = 0, int width = 1366) {
-        return call("frame", {{"seconds", seconds}, {"width", width}, {"height", 700}});
-    }
-    void press(const std::string& entity) {
-        call("press", {{"entity", entity}});
-        for (int i = 0; i < 3; ++i) frame(1);
-    }
-
-    test::TemporaryFolder folder_;
-    Laboratory laboratory_{{.scratch = folder_.path()}};
-};
 
 TEST_F(WebEngine, a_sandbox_link_restores_every_kind_of_command) {
     open({{"sandbox", ""}});
@@ -142,6 +117,15 @@ TEST_F(WebEngine, each_view_of_a_run_is_a_different_picture) {
     call("replicas");
     pictures.insert(frame()["panes"].dump());
     EXPECT_EQ(pictures.size(), 8u);
+}
+
+TEST_F(WebEngine, a_dropped_record_has_that_word_in_its_producer_too) {
+    open({{"lesson", "send-and-retry"}, {"step", 2}});
+    call("answer", {{"chosen", {2}}});
+    call("next");
+    const std::string drawn = frame()["panes"].dump();
+    EXPECT_THAT(drawn, HasSubstr("#3"));
+    EXPECT_THAT(drawn, testing::AllOf(HasSubstr("1 dropped"), testing::Not(HasSubstr("unknown"))));
 }
 
 TEST_F(WebEngine, a_second_answer_does_not_replace_the_first) {

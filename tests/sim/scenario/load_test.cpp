@@ -240,13 +240,14 @@ TEST(Load, record_appended_is_a_view_of_batch_appended) {
     EXPECT_TRUE(on.after);
 }
 
-TEST(Load, a_guarantee_is_short_for_its_checks) {
-    const Scenario scenario =
-        good(with("  lost-acked: 0", "  lost-acked: 2\n  guarantee: effectively-once"));
-    std::vector<std::string> names;
-    for (const Expectation& check : scenario.expect.checks)
-        names.push_back(check.name + " " + to_string(check.must));
-    EXPECT_THAT(names, ElementsAre("lost-acked 2", "lost-effect 0", "dup-effect 0"));
+TEST(Load, guarantees_by_topic_read_back_as_written) {
+    const Scenario scenario = good(
+        with("  lost-acked: 0", "  guarantee: {orders: [exactly-once, key-order], default: none}"));
+    EXPECT_THAT(scenario.expect.guarantees,
+                ElementsAre(ExpectedGuarantee{Guarantee::none},
+                            ExpectedGuarantee{Guarantee::exactly_once, "orders"},
+                            ExpectedGuarantee{Guarantee::key_order, "orders"}));
+    EXPECT_EQ(good(to_yaml(scenario)).expect, scenario.expect);
 }
 
 TEST(Load, every_action_and_trigger_reads_back_as_written) {

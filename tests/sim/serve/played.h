@@ -44,7 +44,7 @@ public:
         run = std::make_unique<Run>(std::move(scenario),
                                     RunOptions{.carrier = this, .keep_inputs = true});
         run->run_until(core::Instant{0});
-        EXPECT_EQ(run->boot_error(), "");
+        EXPECT_EQ(run->error(), "");
     }
     void on_answer(GuestLink link, const core::SharedBytes& answer) override {
         answers[link].push_back(answer);

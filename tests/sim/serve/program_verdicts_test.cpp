@@ -408,7 +408,7 @@ TEST_F(Programs, are_promised_no_more_than_the_settings_of_their_own_topic_allow
     ask(1, 7, alone);
     EXPECT_EQ(act("do: {shutdown: broker-1}, for: 30s"), "");
     wait(core::seconds(40));
-    const CheckRow lost = judged("lost-acked");
+    const CheckRow lost = judged("lost-acked", RunVerdict::not_as_expected);
     EXPECT_EQ(lost.found, 1);
     EXPECT_EQ(lost.configured.because, "min.insync.replicas is 1");
     EXPECT_EQ(lost.promise.because, "unclean.leader.election.enable=true");

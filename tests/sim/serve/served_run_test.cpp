@@ -84,7 +84,7 @@ TEST(ServedRun, leaves_nothing_to_the_next_cluster) {
 TEST(ServedRun, tells_what_a_real_program_polled_and_claims_nothing_of_its_work) {
     Visited cluster;
     cluster.open(2, "idle");
-    const std::string text = to_text(cluster.so_far()->report(), "en", false, false);
+    const std::string text = to_text(cluster.so_far()->report(), "en", false, true);
     EXPECT_THAT(text, testing::HasSubstr("sent 1, acknowledged 1, polled 1"));
     EXPECT_THAT(text, testing::Not(testing::HasSubstr("processed")));
 }

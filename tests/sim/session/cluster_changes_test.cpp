@@ -55,7 +55,8 @@ TEST(ClusterChanges, a_higher_min_insync_replicas_rejects_writes_from_then_on) {
     const Report report = report_of_changes(
         "{at: 0.5s, do: {shutdown: \"follower(orders/0, 1)\"}},"
         "{at: 5.5s, do: {set-config: {topic: orders, config: {min.insync.replicas: 2}}}}");
-    EXPECT_EQ(report.verdict, RunVerdict::as_expected);
+    EXPECT_EQ(report.accepting.at(0).key, "failed");
+    EXPECT_EQ(report.accepting.size(), 1U);
     EXPECT_EQ(report.counts.acked, 6);
     EXPECT_EQ(report.counts.failed, 4);
 }

@@ -50,7 +50,7 @@ std::unique_ptr<Run> play(const std::function<void(World&)>& harm, std::string_v
     auto run = std::make_unique<Run>(std::move(*loaded));
     while (run->phase() != trace::Phase::audit && run->step()) {
     }
-    EXPECT_EQ(run->boot_error(), "");
+    EXPECT_EQ(run->error(), "");
     harm(run->world());
     run->finish();
     return run;

@@ -24,7 +24,7 @@ scenario::Scenario load(const std::string& text, const std::vector<std::string>&
 Report report(const std::string& text, const std::vector<std::string>& sets = {}) {
     sim::Run run(load(text, sets), {.record = false});
     run.finish();
-    EXPECT_EQ(run.boot_error(), "");
+    EXPECT_EQ(run.error(), "");
     return run.report();
 }
 
@@ -147,7 +147,7 @@ TEST(Comparison, holds_a_figure_against_that_of_a_variant) {
     ASSERT_EQ(holds.beside.size(), 1u);
     EXPECT_EQ(holds.beside[0].here, holds.figures[0].found);
     EXPECT_EQ(holds.beside[0].there / 2, holds.figures[0].expected.value);
-    EXPECT_THAT(to_text(holds, "en", false, false),
+    EXPECT_THAT(to_text(holds, "en", false, true),
                 testing::HasSubstr("no-linger  Produce requests"));
     const Report fails = report(compared, {no_linger});
     EXPECT_EQ(fails.verdict, RunVerdict::not_as_expected) << "now both have none";

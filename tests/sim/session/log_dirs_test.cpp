@@ -43,7 +43,7 @@ clients:
   shop: {{producer: {{acks: all}}, send: {{topic: orders, key: "c-{{n % 20}}", count: 200, every: 10ms}}}}
   billing: {{consumer: {{group.id: billing}}, subscribe: orders, process: {{}}}}
 faults: [{}]
-expect: {{lost-acked: 0}}
+expect: {{guarantee: none, lost-acked: 0}}
 )",
                                              settings, fault),
                                  "disks.yaml");

@@ -25,7 +25,7 @@ clients:
   shop: {{producer: {{acks: all}}, send: {{topic: orders, count: 50, every: 20ms}}}}
   billing: {{consumer: {{group.id: billing}}, subscribe: orders, process: {{}}}}
 faults: [{}]
-expect: {{}}
+expect: {{guarantee: none}}
 )",
                                          fault);
     auto scenario = scenario::load(text, "machines.yaml");

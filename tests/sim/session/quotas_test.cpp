@@ -46,7 +46,7 @@ public:
         Run run(std::move(*scenario), {.listener = this});
         names_ = &run.world().names();
         run.finish();
-        EXPECT_EQ(run.boot_error(), "");
+        EXPECT_EQ(run.error(), "");
         EXPECT_EQ(to_string(run.report().verdict), "as-expected");
     }
 

@@ -34,7 +34,7 @@ std::string cluster_of(Session& session) {
 std::uint64_t hash_of(const scenario::Scenario& scenario) {
     Run run(scenario);
     run.finish();
-    EXPECT_EQ(run.boot_error(), "");
+    EXPECT_EQ(run.error(), "");
     return run.recorder().hash();
 }
 

@@ -76,6 +76,26 @@ expect: {}
     EXPECT_THAT(old->cluster.brokers.at(0).config, Contains(Pair("num.io.threads", "2")));
 }
 
+TEST(Upgrade, of_release_0_4_0_gives_each_client_its_own_database) {
+    const std::string text = R"(
+scenario: sinks
+title: sinks
+cluster: {topics: {orders: {}}}
+clients:
+  billing: {assign: [orders/0], process: {effect: charge, sink: {sqlite: pay}}}
+  mail: {assign: [orders/0], process: {effect: email, sink: {sqlite: pay}}}
+  stock: {assign: [orders/0], process: {effect: reserve, sink: {sqlite: pay-2}}}
+expect: {}
+)";
+    EXPECT_FALSE(scenario::load(text, "new.yaml"));
+    const auto old = scenario::load(text, "old.yaml", {.stored_by = 4});
+    ASSERT_TRUE(old) << old.error().lines().front();
+    std::vector<std::string> names;
+    for (const scenario::Client& client : old->clients)
+        names.push_back(client.consumer.value().process.sink.value().table);
+    EXPECT_THAT(names, testing::ElementsAre("pay", "pay-3", "pay-2"));
+}
+
 TEST(Upgrade, is_selected_by_a_behavior_level_which_is_not_written_again) {
     const auto stated = scenario::load(std::string(old_text) + "behavior.level: 1\n", "old.yaml");
     const std::string written = scenario::to_yaml(stated.value());
@@ -123,8 +143,8 @@ TEST(Upgrade, of_a_trace_is_that_of_its_release) {
     };
     EXPECT_EQ(release_of("7c202b3/dup-lost-response.trace"), 1);
     EXPECT_EQ(release_of("9b65f67/recordings/killed.journal.trace"), 2);
-    EXPECT_EQ(release_of("4fb680f/traces/share-lock-expires.trace"), 0);
-    EXPECT_EQ(release_of("4d70437/traces/plain.trace"), 0);
+    EXPECT_EQ(release_of("4fb680f/traces/share-lock-expires.trace"), 3);
+    EXPECT_EQ(release_of("4d70437/traces/plain.trace"), 4);
     EXPECT_EQ(early_release_of(this_product()), 0);
 }
 

@@ -1,4 +1,4 @@
-# lost-effect 1, eos-loop 1
+# exactly-once violated; eos-loop 1; lost-effect 1
 scenario: aborted-input-compacted-later
 title: Aborted input compacted later
 cluster:

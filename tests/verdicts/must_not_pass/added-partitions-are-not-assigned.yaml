@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# at-least-once not-judged; waiting 19
 scenario: added-partitions-are-not-assigned
 title: Added partitions are not assigned
 cluster:

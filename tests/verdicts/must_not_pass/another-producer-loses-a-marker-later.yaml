@@ -1,4 +1,4 @@
-# lost-acked 1, torn-txn 1
+# lost-acked 1, torn-txn 1, at-least-once violated; lost-acked 1; torn-txn 1
 scenario: another-producer-loses-a-marker-later
 title: Another producer loses a marker later
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# exactly-once not-judged; waiting 10
 scenario: commit-marker-never-arrives
 title: Commit marker never arrives
 cluster:

@@ -1,4 +1,4 @@
-# commit-ahead 1
+# commit-ahead 1, at-least-once violated; commit-ahead 1; lost-effect 1
 scenario: commit-passes-a-failed-record
 title: A commit passes a failed record
 cluster: {brokers: 1, topics: {orders: {}}}

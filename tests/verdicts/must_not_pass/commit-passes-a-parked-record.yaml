@@ -1,4 +1,4 @@
-# commit-ahead 5
+# commit-ahead 5; commit-ahead 5
 scenario: commit-passes-a-parked-record
 title: A commit passes a parked record
 cluster: {brokers: 1, topics: {orders: {}}}

@@ -1,4 +1,4 @@
-# lost-effect 3
+# at-least-once violated; lost-effect 3
 scenario: console-consumer-joins-the-group
 title: Console consumer joins the group
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect 1
+# at-least-once violated; lost-effect 1
 scenario: consumer-scaled-up-by-a-choice
 title: Consumer scaled up by a choice
 cluster:

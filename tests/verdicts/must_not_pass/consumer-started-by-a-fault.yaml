@@ -1,4 +1,4 @@
-# lost-effect 1
+# at-least-once violated; lost-effect 1
 scenario: consumer-started-by-a-fault
 title: Consumer started by a fault
 cluster:

@@ -1,4 +1,4 @@
-# unseen not-judged
+# unseen not-judged, at-least-once not-judged; unseen ">= 0"; waiting 10
 scenario: consumer-stops-without-a-position
 title: Consumer stops without a position
 cluster:

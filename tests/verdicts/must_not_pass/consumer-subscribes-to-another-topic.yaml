@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# at-least-once not-judged; guarantee {default: at-least-once, out: none}
 scenario: consumer-subscribes-to-another-topic
 title: Consumer subscribes to another topic
 cluster:

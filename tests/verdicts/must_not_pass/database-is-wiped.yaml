@@ -1,4 +1,4 @@
-# ghost-effect not-judged
+# ghost-effect not-judged; ghost-effect ">= 0"
 scenario: database-is-wiped
 title: Database is wiped
 cluster:

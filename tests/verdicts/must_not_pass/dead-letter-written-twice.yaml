@@ -1,4 +1,4 @@
-# dup-log 1
+# dup-log 1, at-least-once violated; dead-letters 1; dup-log 1
 scenario: dead-letter-written-twice
 title: Dead letter written twice
 cluster:

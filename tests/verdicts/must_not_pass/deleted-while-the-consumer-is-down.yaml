@@ -1,4 +1,4 @@
-# lost-delivery not-judged, lost-effect not-judged
+# lost-delivery not-judged, lost-effect 6, at-least-once violated; lost-delivery ">= 0"; lost-effect 6
 scenario: deleted-while-the-consumer-is-down
 title: Deleted while the consumer is down
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect 1
+# lost-effect 1, at-least-once violated; lost-effect {charge: 1, orders: 1}
 scenario: group-has-the-name-of-the-topic
 title: Group has the name of the topic
 cluster:

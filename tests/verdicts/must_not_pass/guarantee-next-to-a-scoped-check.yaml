@@ -1,4 +1,4 @@
-# lost-effect 1
+# at-least-once violated; lost-effect {charge: 1, mail: 0}
 scenario: guarantee-next-to-a-scoped-check
 title: Guarantee next to a scoped check
 cluster:

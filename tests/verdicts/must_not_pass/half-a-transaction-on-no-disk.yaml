@@ -1,4 +1,4 @@
-# torn-txn 1
+# torn-txn 1, at-least-once violated; lost-acked {orders: 1}; torn-txn 1
 scenario: half-a-transaction-on-no-disk
 title: Half a transaction on no disk
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# at-least-once not-judged; waiting 4
 scenario: last-stage-never-starts
 title: Last stage never starts
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect 1
+# at-least-once violated; lost-effect 1
 scenario: lost-effect-compacted-later
 title: Lost effect compacted later
 cluster:

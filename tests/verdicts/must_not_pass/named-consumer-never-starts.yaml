@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# lost-effect not-judged, at-least-once not-judged; lost-effect {charge: ">= 0"}; waiting 10
 scenario: named-consumer-never-starts
 title: Named consumer never starts
 cluster:

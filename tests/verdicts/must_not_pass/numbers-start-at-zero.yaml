@@ -1,4 +1,4 @@
-# order-global 3
+# total-order violated; order-global 3
 scenario: numbers-start-at-zero
 title: Numbers start at zero
 cluster:

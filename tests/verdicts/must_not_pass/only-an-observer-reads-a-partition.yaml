@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# at-least-once not-judged; waiting 8
 scenario: only-an-observer-reads-a-partition
 title: Only an observer reads a partition
 cluster:

@@ -1,4 +1,4 @@
-# order-global 3
+# total-order violated; order-global 3
 scenario: only-some-records-have-numbers
 title: Only some records have numbers
 cluster:

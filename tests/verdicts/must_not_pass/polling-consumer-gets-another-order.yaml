@@ -1,4 +1,4 @@
-# order-key not-judged, order-global not-judged
+# key-order violated, total-order violated; guarantee {orders: none}
 scenario: polling-consumer-gets-another-order
 title: Polling consumer gets another order
 cluster:

@@ -1,4 +1,4 @@
-# dup-effect not-judged
+# exactly-once violated; dup-log 4
 scenario: polling-consumer-gets-duplicates
 title: Polling consumer gets duplicates
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# at-least-once violated; lost-delivery 10
 scenario: polling-consumer-skips-everything
 title: Polling consumer skips everything
 cluster:

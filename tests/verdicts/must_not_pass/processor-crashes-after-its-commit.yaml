@@ -1,4 +1,4 @@
-# dup-effect 4
+# exactly-once violated; dup-effect 4
 scenario: processor-crashes-after-its-commit
 title: Processor crashes after its commit
 cluster:

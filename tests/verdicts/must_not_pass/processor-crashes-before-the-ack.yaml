@@ -1,4 +1,4 @@
-# dup-effect 4
+# effectively-once violated; dup-effect 4
 scenario: processor-crashes-before-the-ack
 title: Processor crashes before the ack
 cluster:

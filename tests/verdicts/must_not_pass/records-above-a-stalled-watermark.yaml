@@ -1,4 +1,4 @@
-# lost-delivery not-judged, lost-effect not-judged
+# lost-delivery not-judged, at-least-once not-judged; lost-delivery 0; waiting 10
 scenario: records-above-a-stalled-watermark
 title: Records above a stalled watermark
 cluster:

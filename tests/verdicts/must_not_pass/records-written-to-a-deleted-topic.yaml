@@ -1,4 +1,4 @@
-# lost-effect not-judged
+# at-least-once violated; lost-effect 10
 scenario: records-written-to-a-deleted-topic
 title: Records written to a deleted topic
 cluster:

@@ -1,4 +1,4 @@
-# dup-effect 309
+# dup-effect 309, at-least-once not-judged; dup-effect 309; guarantee {orders: none}
 scenario: removed-member-resumes-at-the-end
 title: Removed member resumes at the end
 seed: 38054399

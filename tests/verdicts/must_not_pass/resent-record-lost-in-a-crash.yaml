@@ -1,4 +1,4 @@
-# lost-unheard 5
+# lost-unheard 5, at-least-once violated; lost-unheard 5
 scenario: resent-record-lost-in-a-crash
 title: Resent record lost in a crash
 cluster:

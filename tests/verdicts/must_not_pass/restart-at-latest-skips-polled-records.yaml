@@ -1,4 +1,4 @@
-# lost-effect 7
+# lost-effect 7, at-least-once violated; lost-effect 7
 scenario: restart-at-latest-skips-polled-records
 title: Restart at latest skips polled records
 seed: 37091124

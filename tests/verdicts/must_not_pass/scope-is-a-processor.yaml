@@ -1,4 +1,4 @@
-# lost-acked 10
+# lost-acked 10, lost-effect 10, at-least-once violated; lost-acked {shop: 0, stream: 10}; lost-effect 10
 scenario: scope-is-a-processor
 title: Scope is a processor
 cluster:

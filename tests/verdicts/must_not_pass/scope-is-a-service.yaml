@@ -1,4 +1,4 @@
-# lost-unheard 4
+# lost-unheard 4, at-least-once violated; lost-unheard 4
 scenario: scope-is-a-service
 title: Scope is a service
 services: {mail: {takes: 50ms, effect: ma}}

@@ -1,4 +1,4 @@
-# order-key 1, order-key 1
+# order-key 1, order-key 1; order-key {orders: 1, shop: 1}
 scenario: scope-is-the-other-half-of-a-pair
 title: Scope is the other half of a pair
 cluster:

@@ -1,4 +1,4 @@
-# torn-txn 1
+# torn-txn 1, at-least-once violated; lost-acked {orders: 1}; torn-txn {out: 1}
 scenario: scope-is-the-other-half-of-a-transaction
 title: Scope is the other half of a transaction
 cluster:

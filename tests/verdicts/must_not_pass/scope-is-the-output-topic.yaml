@@ -1,4 +1,4 @@
-# eos-loop 1
+# eos-loop 1, at-least-once violated; eos-loop {out: 1}; lost-effect 1
 scenario: scope-is-the-output-topic
 title: Scope is the output topic
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect 1
+# lost-effect 1, at-least-once violated; lost-effect {charge: 1, shop: 1}
 scenario: scope-is-the-source-of-a-pipeline
 title: Scope is the source of a pipeline
 cluster:

@@ -1,4 +1,4 @@
-# lost-unheard 5
+# lost-unheard 5, at-least-once violated; lost-unheard {orders: 5}
 scenario: scope-is-the-topic-of-a-rejected-send
 title: Scope is the topic of a rejected send
 cluster:

@@ -1,4 +1,4 @@
-# lost-effect 1
+# lost-effect 1, at-least-once violated; guarantee {out: none}; lost-effect {charge: 1, shop: 1}
 scenario: scope-sends-and-consumes
 title: Scope sends and consumes
 cluster:

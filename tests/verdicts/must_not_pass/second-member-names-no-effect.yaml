@@ -1,4 +1,4 @@
-# dup-effect 2
+# at-most-once violated; dup-effect 2; guarantee {default: at-most-once, out: none}
 scenario: second-member-names-no-effect
 title: Second member names no effect
 cluster:

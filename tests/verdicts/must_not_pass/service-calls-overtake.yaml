@@ -1,4 +1,4 @@
-# order-key 12, order-global 12
+# key-order violated, total-order violated; order-key 4
 scenario: service-calls-overtake
 title: Service calls overtake
 services: {stock: {takes: "uniform(1ms, 200ms)", effect: stock}}

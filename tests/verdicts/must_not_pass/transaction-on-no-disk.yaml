@@ -1,4 +1,4 @@
-# txn-lost 1
+# txn-lost 1, at-least-once violated; lost-acked 4; txn-lost 1
 scenario: transaction-on-no-disk
 title: Transaction on no disk
 cluster:

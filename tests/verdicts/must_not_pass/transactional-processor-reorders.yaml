@@ -1,4 +1,4 @@
-# order-key 1, order-global 1
+# key-order violated, total-order violated; guarantee key-order; order-key 1
 scenario: transactional-processor-reorders
 title: Transactional processor reorders
 cluster:

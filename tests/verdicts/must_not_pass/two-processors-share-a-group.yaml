@@ -1,4 +1,4 @@
-# lost-effect 12
+# at-least-once violated; lost-effect 12
 scenario: two-processors-share-a-group
 title: Two processors share a group
 cluster:

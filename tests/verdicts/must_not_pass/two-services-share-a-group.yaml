@@ -1,4 +1,4 @@
-# lost-effect 3, lost-effect 7
+# lost-effect 3, lost-effect 7, at-least-once violated; lost-effect {charge: 3, mail: 7}
 scenario: two-services-share-a-group
 title: Two services share a group
 cluster:

@@ -1,4 +1,4 @@
-# aborted-read not-judged
+# exactly-once not-judged; aborted-read ">= 0"
 scenario: undecided-transaction-is-read
 title: Undecided transaction is read
 settle: none

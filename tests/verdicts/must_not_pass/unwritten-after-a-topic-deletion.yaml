@@ -1,4 +1,4 @@
-# lost-acked 40, ghost-effect 40
+# lost-acked 40, ghost-effect 40, at-least-once violated; ghost-effect 40; lost-acked 40; lost-effect 110
 scenario: unwritten-after-a-topic-deletion
 title: Unwritten after a topic deletion
 seed: 38226879

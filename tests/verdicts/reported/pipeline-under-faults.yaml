@@ -34,10 +34,10 @@ faults:
 expect: {guarantee: at-least-once, dup-effect: {store: 0}}
 variants:
   - {name: each-record, set: {clients.stream.process.commit: {every: record, on.refusal: retry}, clients.second.process.commit: {every: 3, async: true, on.refusal: retry}}}
-  - {name: stop, set: {clients.stream.process.commit: {on.refusal: stop}, clients.last.process.commit: {async: true, on.refusal: stop}}, expect: {}}
-  - {name: before, set: {clients.stream.process.commit: {when: before, on.refusal: stop}, clients.second.process.commit: {when: before, on.refusal: retry}}, expect: {}}
-  - {name: pool, set: {clients.stream.process: {emit: output, takes: 50ms, threads: 3, hands.over: true, commit: after, fails: [{record: source/50}], on.error: {dead-letter: dlq}}}, expect: {}}
+  - {name: stop, set: {clients.stream.process.commit: {on.refusal: stop}, clients.last.process.commit: {async: true, on.refusal: stop}}, expect: {guarantee: none}}
+  - {name: before, set: {clients.stream.process.commit: {when: before, on.refusal: stop}, clients.second.process.commit: {when: before, on.refusal: retry}}, expect: {guarantee: none}}
+  - {name: pool, set: {clients.stream.process: {emit: output, takes: 50ms, threads: 3, hands.over: true, commit: after, fails: [{record: source/50}], on.error: {dead-letter: dlq}}}, expect: {guarantee: none}}
   - {name: librdkafka, set: {clients.stream.profile: librdkafka-2.0, 'clients.stream.consumer."enable.auto.offset.store"': false,  'clients.stream.consumer."auto.commit.interval.ms"': 100}}
-  - {name: weak-acks, set: {clients.stream.producer: {acks: 0}, clients.second.producer: {acks: 1, request.timeout.ms: 1000, delivery.timeout.ms: 3000}}, expect: {}}
-  - {name: no-group, set: {clients.second: {assign: [output/0], consumer: {auto.offset.reset: earliest}, process: {takes: 20ms, emit: final}}}, expect: {}}
-  - {name: small-disks, set: {cluster.disk: {size: 150KiB}}, expect: {}}
+  - {name: weak-acks, set: {clients.stream.producer: {acks: 0}, clients.second.producer: {acks: 1, request.timeout.ms: 1000, delivery.timeout.ms: 3000}}, expect: {guarantee: none}}
+  - {name: no-group, set: {clients.second: {assign: [output/0], consumer: {auto.offset.reset: earliest}, process: {takes: 20ms, emit: final}}}, expect: {guarantee: none}}
+  - {name: small-disks, set: {cluster.disk: {size: 150KiB}}, expect: {guarantee: none}}

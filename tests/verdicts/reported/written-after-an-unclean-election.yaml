@@ -37,4 +37,5 @@ fault.models:
   - one-broker
   - network
 expect:
+  guarantee: none
   hung-txn: 0

@@ -3,14 +3,11 @@
 #include "core/base/assert.h"
 #include "sim/judge/trace/causes/ancestors.h"
 
-#include <boost/graph/adjacency_list.hpp>
 #include <boost/graph/breadth_first_search.hpp>
-#include <boost/graph/dominator_tree.hpp>
 #include <boost/graph/graph_traits.hpp>
 #include <boost/iterator/iterator_facade.hpp>
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -167,34 +164,6 @@ std::vector<Place> CausalGraph::chain(Place from, Place to) const {
     if (!walk.reached(from)) return {};
     std::vector<Place> places{from};
     while (places.back() != to) places.push_back(walk.effect_of[places.back() - from]);
-    return places;
-}
-
-std::vector<Place> CausalGraph::dominators(Place from, Place to) const {
-    if (from > to) return {};
-    const Walk walk = walk_back(index_, to, from);
-    if (!walk.reached(from)) return {};
-    // The cone as a graph of its own: dominators need edges in both directions.
-    using Cone = boost::adjacency_list<boost::vecS, boost::vecS, boost::bidirectionalS>;
-    using Vertex = boost::graph_traits<Cone>::vertex_descriptor;
-    std::map<Place, Vertex> vertex_of;
-    for (const Place place : walk.found) vertex_of.emplace(place, vertex_of.size());
-    std::vector<Place> place_of(vertex_of.size());
-    Cone cone(vertex_of.size());
-    for (const auto& [place, vertex] : vertex_of) {
-        place_of[vertex] = place;
-        for (const InEdge& edge : index_.in_edges(place))
-            if (edge.from >= from) boost::add_edge(vertex, vertex_of.at(edge.from), cone);
-    }
-    const Vertex none = boost::graph_traits<Cone>::null_vertex();
-    std::vector<Vertex> dominator(vertex_of.size(), none);
-    const auto tree =
-        boost::make_iterator_property_map(dominator.begin(), boost::get(boost::vertex_index, cone));
-    boost::lengauer_tarjan_dominator_tree(cone, vertex_of.at(to), tree);
-    std::vector<Place> places;
-    for (Vertex at = vertex_of.at(from); at != none; at = dominator[at])
-        places.push_back(place_of[at]);
-    std::ranges::sort(places);
     return places;
 }
 

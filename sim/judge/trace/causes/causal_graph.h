@@ -24,9 +24,6 @@ public:
     std::vector<Place> cone(Place place) const;
     /// A shortest chain of edges from `from` to `to`, both included; empty if none leads there.
     std::vector<Place> chain(Place from, Place to) const;
-    /// The entries without which `to` could not have come from `from`: those on every chain
-    /// between them, both included, ascending. Empty if none leads there.
-    std::vector<Place> dominators(Place from, Place to) const;
     /// By which edge `to` came of `from`; nothing if by none.
     std::optional<JoinKind> edge(Place from, Place to) const;
 

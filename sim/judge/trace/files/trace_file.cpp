@@ -491,8 +491,15 @@ std::expected<void, std::string> save_trace(const std::string& path, const Trace
     return file.finish();
 }
 
+std::expected<std::string, std::string> read_trace_bytes(const std::string& path) {
+    // A trace can have any size. Of another file, the start is enough to reject it.
+    std::error_code ignored;
+    const bool is_other = std::filesystem::is_regular_file(path, ignored) && !is_trace_file(path);
+    return read_input_start(path, is_other ? magic.size() : SIZE_MAX);
+}
+
 std::expected<LoadedTrace, std::string> load_trace(const std::string& path) {
-    const auto bytes = read_input_file(path);
+    const auto bytes = read_trace_bytes(path);
     if (!bytes) return std::unexpected("cannot read: " + bytes.error());
     return read_trace(core::as_bytes(*bytes));
 }

@@ -102,6 +102,8 @@ std::expected<LoadedTrace, std::string> read_trace(core::BytesView file);
 std::expected<void, std::string> save_trace(const std::string& path, const TraceHeader& header,
                                             const TraceStore& store, core::BytesView inputs = {});
 std::expected<LoadedTrace, std::string> load_trace(const std::string& path);
+/// The contents of a file, for `read_trace`.
+std::expected<std::string, std::string> read_trace_bytes(const std::string& path);
 /// Is there a file of this name that begins as a trace does?
 bool is_trace_file(const std::string& path);
 

@@ -28,6 +28,14 @@ std::string temporary_name(const std::filesystem::path& place, int attempt) {
         .generic_string();
 }
 
+void restrict_access(const std::string& path, WholeFile::Access access) {
+    namespace fs = std::filesystem;
+    std::error_code ignored;  // not every file system has permissions
+    if (access == WholeFile::Access::owner_only)
+        fs::permissions(path, fs::status(path, ignored).permissions() & fs::perms::owner_all,
+                        ignored);
+}
+
 }  // namespace
 
 WholeFile::WholeFile(const std::string& path) : WholeFile(path, Access::by_umask) {}
@@ -85,11 +93,13 @@ void WholeFile::open_temporary(Access access) {
     }
     if (replaces_ && (error == EACCES || error == EPERM || error == EROFS)) {
         copies_in_place_ = true;
+        restrict_access(place_, access);
         return adopt(std::tmpfile());
     }
     error_ = error;
     if (!is_good()) return;
     if (replaces_) file.copy_owner_and_mode(place_);
+    restrict_access(beside_, access);
     adopt(std::move(file).to_stream());
 }
 

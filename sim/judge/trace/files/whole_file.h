@@ -20,7 +20,7 @@ namespace brokerscope::sim {
 
 class WholeFile {
 public:
-    /// Who may read a file that did not exist before.
+    /// With `by_umask`, a replaced file keeps its permissions.
     enum class Access : std::uint8_t { by_umask, owner_only };
 
     /// Where it cannot be written, `finish` says so, and `is_good` at once.

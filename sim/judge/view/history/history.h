@@ -108,7 +108,8 @@ struct History {
     Series<trace::Name, trace::GroupRebalancing> rebalances;  ///< by group
     /// By group: the client that holds the partition; empty while none does.
     Series<std::pair<trace::Name, trace::Partition>, trace::Name> owners;
-    Series<trace::Name, Join> joins;  ///< by client
+    Series<trace::Name, Join> joins;   ///< by client
+    Series<trace::Name, bool> frozen;  ///< whether its process is paused
 
     Series<trace::Name, trace::TxnChanged> transactions;  ///< by transactional ID
     Series<trace::Name, trace::VoteCast> votes;           ///< granted, by voter; no pre-votes

@@ -31,6 +31,10 @@ void HistoryWriter::note_group(const trace::Event& event, const ClusterView& vie
             history_.joins.set(event.node, event,
                                sent->api == core::ApiKey::join_group ? History::Join::waiting
                                                                      : History::Join::none);
+    } else if (std::holds_alternative<trace::NodePaused>(fact) ||
+               std::holds_alternative<trace::NodeResumed>(fact) ||
+               std::holds_alternative<trace::NodeStarted>(fact)) {
+        history_.frozen.set(event.node, event, std::holds_alternative<trace::NodePaused>(fact));
     } else if (std::holds_alternative<trace::NodeCrashed>(fact) ||
                std::holds_alternative<trace::NodeStopped>(fact)) {
         history_.joins.set(event.node, event, History::Join::none);

@@ -2,8 +2,7 @@
 
 #include "sim/picture/scene/disk/disk_parts.h"
 #include "sim/picture/scene/drawing/text_metrics.h"
-#include "sim/picture/scene/logs/logs.h"
-#include "sim/picture/scene/logs/logs_plan.h"
+#include "sim/picture/scene/partition_nodes.h"
 
 #include <fmt/format.h>
 

@@ -71,16 +71,22 @@ struct ClusterSentences : SentenceWriter {
                    fact.log_end_offset.value);
     }
     std::string operator()(const trace::ProducersExpired& fact) const {
-        return say("{0} expires {1} producer ID{3} in {2}", node(), fact.count, in(fact.partition),
-                   plural(fact.count));
+        return with_count(say,
+                          msgs("{node} expires {n} producer ID in {partition}",
+                               "{node} expires {n} producer IDs in {partition}"),
+                          fact.count, {{"node", node()}, {"partition", in(fact.partition)}});
     }
     std::string operator()(const trace::LogTruncated& fact) const {
         if (fact.to >= fact.from)
             return say("{} discards its log of {} and restarts it at offset {}", node(),
                        in(fact.partition), fact.to.value);
-        return say("{0} truncates its log of {2}, removing offset{3} {1}", node(),
-                   span(fact.to, fact.from - fact.to), in(fact.partition),
-                   plural(fact.from - fact.to));
+        return with_count(say,
+                          msgs("{node} truncates its log of {partition}, removing offset {span}",
+                               "{node} truncates its log of {partition}, removing offsets {span}"),
+                          fact.from - fact.to,
+                          {{"node", node()},
+                           {"span", span(fact.to, fact.from - fact.to)},
+                           {"partition", in(fact.partition)}});
     }
     std::string operator()(const trace::LogDirFailed& fact) const {
         if (fact.halts) return say("{} halts: its log directory failed", node());
@@ -100,9 +106,11 @@ struct ClusterSentences : SentenceWriter {
         return say("the controller unfences {}", broker(fact.broker));
     }
     std::string operator()(const trace::TopicCreated& fact) const {
-        return say("topic {0} is created with {1} partition{3} and replication factor {2}",
-                   name(fact.topic), fact.partitions, fact.replication_factor,
-                   plural(fact.partitions));
+        return with_count(
+            say,
+            msgs("topic {topic} is created with {n} partition and replication factor {factor}",
+                 "topic {topic} is created with {n} partitions and replication factor {factor}"),
+            fact.partitions, {{"topic", name(fact.topic)}, {"factor", fact.replication_factor}});
     }
     std::string operator()(const trace::IsrProposed& fact) const {
         return say("{0} proposes ISR {2} for {1}", node(), in(fact.partition), brokers(fact.isr));

@@ -23,8 +23,12 @@ struct GroupSentences : SentenceWriter {
                    name(fact.client));
     }
     std::string operator()(const trace::GroupRebalanced& fact) const {
-        return say("group {} completes a rebalance: generation {}, {} member{}", name(fact.group),
-                   fact.generation, fact.members, plural(fact.members));
+        return with_count(
+            say,
+            msgs("group {group} completes a rebalance: generation {generation}, {n} member",
+                 "group {group} completes a rebalance: generation {generation}, {n} members"),
+            fact.members,
+            {{"group", name(fact.group)}, {"generation", fmt::to_string(fact.generation)}});
     }
     std::string operator()(const trace::PartitionAssigned& fact) const {
         return say("{} is assigned to {}", in(fact.partition), name(fact.client));

@@ -1,6 +1,7 @@
 #include "sim/picture/scene/sentences/harm_words.h"
 
 #include "core/base/assert.h"
+#include "sim/language/plural.h"
 #include "sim/language/speech.h"
 
 #include <fmt/format.h>
@@ -8,57 +9,63 @@
 #include <algorithm>
 #include <span>
 #include <utility>
+#include <variant>
 
 namespace brokerscope::sim::scene {
 
 namespace {
 
+/// A participle, which needs no plural, or a noun.
+using HarmWords = std::variant<Translatable, PluralMessage>;
+
 struct KindWords {
     Harm::Kind kind;
     std::int64_t HarmCounts::* count;
-    Translatable words;  ///< `{s}` marks a plural
+    HarmWords words;
     bool is_minor = false;
 };
 
 constexpr auto kind_words = std::to_array<KindWords>({
     {Harm::Kind::withdrawn, &HarmCounts::withdrawn, msg("withdrawn")},
     {Harm::Kind::dropped, &HarmCounts::dropped, msg("dropped")},
-    {Harm::Kind::outdated, &HarmCounts::outdated, msg("outdated key{s}")},
+    {Harm::Kind::outdated, &HarmCounts::outdated, msgs("outdated key", "outdated keys")},
     {Harm::Kind::removed, &HarmCounts::removed, msg("removed unread"), true},
     {Harm::Kind::bypassed, &HarmCounts::bypassed, msg("skipped on purpose"), true},
 });
 
 struct CheckWords {
     Check check;
-    Translatable words;
+    HarmWords words;
     bool is_minor = false;
 };
 
 constexpr auto check_words = std::to_array<CheckWords>({
-    {Check::torn_txn, msg("torn transaction{s}")},
-    {Check::txn_lost, msg("lost transaction{s}")},
-    {Check::hung_txn, msg("hanging transaction{s}")},
-    {Check::eos_loop, msg("wrong result{s}")},
-    {Check::ghost_effect, msg("row mismatch{es}")},
+    {Check::torn_txn, msgs("torn transaction", "torn transactions")},
+    {Check::txn_lost, msgs("lost transaction", "lost transactions")},
+    {Check::hung_txn, msgs("hanging transaction", "hanging transactions")},
+    {Check::eos_loop, msgs("wrong result", "wrong results")},
+    {Check::ghost_effect, msgs("row mismatch", "row mismatches")},
     {Check::phantom, msg("in the wrong log")},
-    {Check::divergent, msg("divergent offset{s}")},
-    {Check::read_cycle, msg("read cycle{s}")},
-    {Check::aborted_read, msg("aborted read{s}"), true},
+    {Check::divergent, msgs("divergent offset", "divergent offsets")},
+    {Check::read_cycle, msgs("read cycle", "read cycles")},
+    {Check::aborted_read, msgs("aborted read", "aborted reads"), true},
     {Check::failed_but_visible, msg("failed but written"), true},
-    {Check::lost_unheard, msg("unreported failure{s}"), true},
+    {Check::lost_unheard, msgs("unreported failure", "unreported failures"), true},
     {Check::unseen, msg("unread"), true},
-    {Check::inconsistent_offset, msg("reused offset{s}"), true},
+    {Check::inconsistent_offset, msgs("reused offset", "reused offsets"), true},
     {Check::dup_delivery, msg("redelivered"), true},
-    {Check::dirty_read, msg("uncommitted read{s}"), true},
-    {Check::commit_ahead, msg("early commit{s}"), true},
-    {Check::commit_regress, msg("backward commit{s}"), true},
+    {Check::dirty_read, msgs("uncommitted read", "uncommitted reads"), true},
+    {Check::commit_ahead, msgs("early commit", "early commits"), true},
+    {Check::commit_regress, msgs("backward commit", "backward commits"), true},
     {Check::poll_skip, msg("skipped by a poll"), true},
-    {Check::nonmonotonic_poll, msg("backward poll{s}"), true},
-    {Check::write_cycle, msg("write cycle{s}"), true},
+    {Check::nonmonotonic_poll, msgs("backward poll", "backward polls"), true},
+    {Check::write_cycle, msgs("write cycle", "write cycles"), true},
 });
 
-std::string for_count(Translatable words, std::int64_t count, std::string_view language) {
-    return Speech(language)(words, {{"s", count == 1 ? "" : "s"}, {"es", count == 1 ? "" : "es"}});
+std::string for_count(const HarmWords& words, std::int64_t count, std::string_view language) {
+    const auto* noun = std::get_if<PluralMessage>(&words);
+    return noun != nullptr ? with_count(Speech(language), *noun, count)
+                           : std::string(std::get<Translatable>(words).in(language));
 }
 
 }  // namespace

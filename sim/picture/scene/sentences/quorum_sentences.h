@@ -45,12 +45,18 @@ struct QuorumSentences : SentenceWriter {
         return say("{} becomes the active controller in epoch {}", node(), fact.epoch.value);
     }
     std::string operator()(const trace::MetadataAppended& fact) const {
-        return say("{0} appends metadata at offset{2} {1} and waits for a majority", node(),
-                   span(fact.base_offset, fact.count), plural(fact.count));
+        return with_count(
+            say,
+            msgs("{node} appends metadata at offset {span} and waits for a majority",
+                 "{node} appends metadata at offsets {span} and waits for a majority"),
+            fact.count, {{"node", node()}, {"span", span(fact.base_offset, fact.count)}});
     }
     std::string operator()(const trace::MetadataCommitted& fact) const {
-        return say("{0} applies the committed metadata at offset{2} {1}", node(),
-                   span(fact.base_offset, fact.count), plural(fact.count));
+        return with_count(say,
+                          msgs("{node} applies the committed metadata at offset {span}",
+                               "{node} applies the committed metadata at offsets {span}"),
+                          fact.count,
+                          {{"node", node()}, {"span", span(fact.base_offset, fact.count)}});
     }
     std::string operator()(const trace::SnapshotWritten& fact) const {
         return say("{} writes a snapshot of the metadata before offset {}", node(),

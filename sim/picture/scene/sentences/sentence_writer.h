@@ -2,6 +2,7 @@
 // What the sentences of all event families share. For event_sentence.cpp only.
 
 #include "sim/judge/trace/batch_identity.h"
+#include "sim/language/plural.h"
 #include "sim/language/speech.h"
 #include "sim/picture/scene/sentences/event_sentence.h"
 
@@ -50,8 +51,6 @@ struct SentenceWriter {
         if (count <= 1) return fmt::format("{}/{}", client, first.value);
         return fmt::format("{}/{}–{}", client, first.value, first.value + count - 1);
     }
-    /// The English plural suffix. Pass it last, so that a translation can ignore it.
-    static std::string_view plural(std::int64_t count) { return count == 1 ? "" : "s"; }
 };
 
 }  // namespace brokerscope::sim::scene

@@ -86,9 +86,14 @@ struct TransactionSentences : SentenceWriter {
                    fact.lso.value);
     }
     std::string operator()(const trace::TxnSkipped& fact) const {
-        return say("{} skips offset{} {} of {}: markers or aborted records", node(),
-                   plural(fact.to - fact.from), span(fact.from, fact.to - fact.from),
-                   in(fact.partition));
+        return with_count(
+            say,
+            msgs("{node} skips offset {span} of {partition}: markers or aborted records",
+                 "{node} skips offsets {span} of {partition}: markers or aborted records"),
+            fact.to - fact.from,
+            {{"node", node()},
+             {"span", span(fact.from, fact.to - fact.from)},
+             {"partition", in(fact.partition)}});
     }
 };
 

@@ -58,8 +58,9 @@ struct WorldSentences : SentenceWriter {
             case trace::Touched::message:
                 return say("fault {} affects message {}", fact.fault, fact.message.value);
             case trace::Touched::bytes:
-                return say("fault {} affects {} byte{}", fact.fault, fact.amount,
-                           plural(fact.amount));
+                return with_count(
+                    say, msgs("fault {fault} affects {n} byte", "fault {fault} affects {n} bytes"),
+                    fact.amount, {{"fault", fact.fault}});
             case trace::Touched::process: return say("fault {} affects a process", fact.fault);
             case trace::Touched::connection: break;
         }
@@ -101,9 +102,12 @@ struct WorldSentences : SentenceWriter {
         return say("the run enters the {} phase", trace::name_of(fact.phase));
     }
     std::string operator()(const trace::Idle& fact) const {
-        return say("{0} idle {1} exchange{4} between {2} and {3}", fact.exchanges,
-                   core::to_string(fact.api), name(fact.from), name(fact.to),
-                   plural(fact.exchanges));
+        return with_count(
+            say,
+            msgs("{n} idle {api} exchange between {from} and {to}",
+                 "{n} idle {api} exchanges between {from} and {to}"),
+            fact.exchanges,
+            {{"api", core::to_string(fact.api)}, {"from", name(fact.from)}, {"to", name(fact.to)}});
     }
 };
 

@@ -169,30 +169,34 @@ private:
     }
 
     void add_failures() {
-        const auto add = [&](std::initializer_list<Step> steps, Translatable title,
-                             Translatable word, std::optional<HarmSign> sign) {
+        core::ErrorCode shown = core::ErrorCode::none;
+        const auto add = [&](std::initializer_list<Step> steps, std::optional<bool> is_dropped,
+                             Translatable title, Translatable word, std::optional<HarmSign> sign) {
             auto [records, error] = records_that(steps);
-            std::erase_if(records, [&](RecordId one) { return !source_.counts_as_failed(one); });
-            if (records.empty()) return core::ErrorCode::none;
+            std::erase_if(records, [&](RecordId one) {
+                return !source_.counts_as_failed(one) ||
+                       is_dropped == !source_.dropped.contains(one);
+            });
+            if (records.empty()) return;
             Card like = card({}, pad_.harmed_style(),
                              pad_.say("{}, {}", word.in(source_.language), producer_.node));
             like.sign = sign;
             add_shelf(pad_.say(title, records.size()), records, like).tone = Tone::harm;
-            return error;
+            if (error != core::ErrorCode::none) shown = error;
         };
         constexpr Translatable count = msg("{} failed");
         constexpr Translatable failed = msg("failed");
         // The sandbox's scoreboard has one number for all three.
-        if (source_.is_live) {
-            add({Step::failed, Step::unknown, Step::dropped}, count, failed, HarmSign::lost);
-            return;
-        }
-        add({Step::dropped}, msg("Buffered at exit: {}"),
+        if (source_.is_live)
+            return add({Step::failed, Step::unknown, Step::dropped}, {}, count, failed,
+                       HarmSign::lost);
+        add({Step::dropped}, {}, msg("Buffered at exit: {}"),
             msg("in the buffer when the process ended"), {});
-        const auto unsure = add({Step::unknown}, msg("{} unknown"), msg("unknown outcome"), {});
-        const auto error = add({Step::failed}, count, failed, HarmSign::lost);
-        if (retry_error_ == core::ErrorCode::none)
-            add_error(error != core::ErrorCode::none ? error : unsure);
+        add({Step::unknown}, false, msg("{} unknown"), msg("unknown outcome"), {});
+        // These have the score's word, however their sends have ended.
+        add({Step::failed, Step::unknown}, true, msg("{} dropped"), msg("dropped"), HarmSign::lost);
+        add({Step::failed}, false, count, failed, HarmSign::lost);
+        if (retry_error_ == core::ErrorCode::none) add_error(shown);
     }
 
     const Pad& pad_;

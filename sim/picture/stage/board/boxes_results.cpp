@@ -18,6 +18,7 @@ public:
             if (std::ranges::count(partitions, harm->partition) == 0) continue;
             if (harm->kind == Harm::Kind::skipped && is_member(harm->node))
                 skipped_.push_back(harm);
+            if (harm->kind == Harm::Kind::lost) lost_.insert(harm->record);
             if (!harm->is_in_log() && !harm->is_loss()) harmed_[{harm->since, harm->offset}] = harm;
         }
         for (const trace::Partition partition : partitions) collect(partition);
@@ -113,9 +114,19 @@ private:
                   .place = reader_.name,
                   .state = pad_.say("from partition {}", one.partition.index),
                   .serial = static_cast<std::int64_t>(entry.event.value)};
+        // A side effect is for an order, however many stages that has passed.
+        if (const scenario::ConsumerSpec* spec = source_.spec(reader_);
+            spec != nullptr && !spec->process.effect.empty())
+            for (auto input = source_.input_of(one.record); input; input = source_.input_of(*input))
+                card.shown_as = input;
         if (const auto harm = harmed_.find({entry.event, one.offset}); harm != harmed_.end()) {
             card.sign = sign_of(*harm->second);
             card.state = pad_.say("{}, {}", pad_.harm_word(sign_of(*harm->second)), card.state);
+        }
+        // The score counts it as lost, and not as processed.
+        if (!card.sign && lost_.contains(one.record)) {
+            card.sign = HarmSign::lost;
+            card.state = pad_.say("lost from the log afterward, {}", card.state);
         }
         const ReplicaView* log = source_.view.log_of(one.partition);
         const LogBatch* batch = log != nullptr ? batch_at(*log, one.offset) : nullptr;
@@ -133,6 +144,7 @@ private:
     const Pad& pad_;
     const Source& source_;
     const Cast::Reader& reader_;
+    std::set<RecordId> lost_;
     std::vector<const Handled*> entries_;
     std::vector<const Harm*> skipped_;
     std::map<std::pair<trace::EventId, core::Offset>, const Harm*> harmed_;

@@ -184,6 +184,11 @@ bool Deployment::is_share_consumer(std::string_view node) const {
     return client != clients_.end() && share_groups_.contains(client->group);
 }
 
+bool Deployment::awaits_acks(std::string_view node) const {
+    const auto client = std::ranges::find(clients_, node, &DeclaredClient::node);
+    return client == clients_.end() || client->settings.acks != Acks::none;
+}
+
 bool Deployment::is_node(std::string_view node) const {
     if (const int number = number_of(node); node == broker_name(number))
         return number >= 1 && number <= brokers_;
@@ -236,10 +241,12 @@ void Deployment::retire(const Client& client) {
     const auto declared = std::ranges::find(clients_, client.node, &DeclaredClient::node);
     if (declared == clients_.end()) return;
     ++revision_;
-    if (declared->start >= now_)
+    if (declared->start >= now_) {
         clients_.erase(declared);
-    else
-        add_fault(fmt::format("scale: {{client: {}, instances: 0}}", client.node));
+        return;
+    }
+    declared->stop = now_;
+    add_fault(fmt::format("scale: {{client: {}, instances: 0}}", client.node));
 }
 
 /// `group` is null for a producer.

@@ -60,6 +60,7 @@ struct DeclaredClient {
     std::string group;  ///< empty: a producer
     Settings settings;
     core::Instant start;
+    core::Instant stop = core::Instant::never();
 };
 
 /// `producer-1-v2` has the number 1; 0 if the name has none.
@@ -92,8 +93,11 @@ public:
     const std::vector<std::string>& faults() const { return faults_; }
     /// Grows with every change to the scenario other than a fault that a running cluster can take.
     int revision() const { return revision_; }
-    /// A scenario file whose producers stop at `end`.
-    std::string scenario_text(core::Instant end) const;
+    /// A scenario file whose producers stop at `last_send`, and whose main phase lasts until `end`.
+    std::string scenario_text(core::Instant end,
+                              core::Instant last_send = core::Instant::never()) const;
+    /// False for a producer with acks=0.
+    bool awaits_acks(std::string_view node) const;
     bool is_share_consumer(std::string_view node) const;
 
 private:

@@ -1,7 +1,7 @@
 #include "sim/screen/sandbox/model/record_story.h"
 
 #include "core/base/assert.h"
-#include "sim/explain/explanation.h"
+#include "sim/explain/recorded.h"
 #include "sim/explain/rerun/trial.h"
 #include "sim/scenario/load.h"
 #include "sim/session/recording.h"
@@ -16,29 +16,22 @@ RecordStory story_of(std::string_view scenario_text, const Focus& focus,
     ASSERT(loaded.has_value());
     const auto recording = Recording::make(std::move(*loaded), {}, go_on);
     if (recording == nullptr) return {};
-    TraceReader reader(recording->store());
     const auto reruns = reruns_of(*recording, go_on);
-    const std::vector<scenario::Scenario> no_variants;
-    const Explainable run{.reader = reader,
-                          .graph = recording->graph(),
-                          .report = recording->report(),
-                          .scenario = recording->scenario(),
-                          .variants = no_variants,
-                          .reruns = reruns ? &*reruns : nullptr};
     const bool is_harmed = !focus.check.empty();
     const Question life{.record = focus.record, .language = language, .is_brief = true};
     auto found = explain(
-        run,
-        is_harmed ? Question{.check = focus.check, .language = language, .is_brief = true} : life);
+        *recording,
+        is_harmed ? Question{.check = focus.check, .language = language, .is_brief = true} : life,
+        reruns);
     // A check is explained by one example, and another record may have another cause.
     if (is_harmed && (!found || std::ranges::count(found->records, focus.record) == 0))
-        found = explain(run, life);
+        found = explain(*recording, life, reruns);
     if (!found || !go_on()) return {};
     RecordStory story;
     // The scenario continues past the sandbox's present, and harm there has not happened yet.
-    if (is_harmed) story = {.cause = found->cause, .fix = found->fix};
-    for (const Sentence& sentence : found->story)
-        if (sentence.time) story.events.push_back({*sentence.time, sentence.text});
+    if (is_harmed) story = {.cause = found->answer.cause, .fix = found->fix};
+    for (const PlainAnswer::Step& step : found->answer.steps)
+        story.events.push_back({step.time, step.text});
     return story;
 }
 

@@ -178,12 +178,32 @@ void Sandbox::restore(std::deque<State>& from, std::deque<State>& to) {
     replay();
 }
 
-void Sandbox::undo() { restore(undo_, redo_); }
+void Sandbox::open(Script script, core::Instant now, core::Instant live) {
+    // Nobody wants the default cluster back.
+    if (can_undo() || !is_untouched(state_.script)) remember();
+    state_ = {std::move(script), now, live};
+    replay();
+}
+
+void Sandbox::undo() {
+    // A script that was opened has its history in its steps.
+    if (undo_.empty() && !state_.script.steps.empty()) {
+        const core::Instant before = state_.script.steps.back().time - core::nanoseconds(1);
+        undo_.emplace_back(State{state_.script, before, before}).script.steps.pop_back();
+    }
+    restore(undo_, redo_);
+}
+
 void Sandbox::redo() { restore(redo_, undo_); }
+
+bool is_untouched(const Script& script) {
+    return script.start == Setup{} && script.found.empty() && script.steps.empty();
+}
 
 std::string Sandbox::scenario_text() const {
     // Clients that are about to start are part of what the user has set up.
-    return Deployment(state_.script).scenario_text(state_.live + core::seconds(5));
+    return Deployment(state_.script)
+        .scenario_text(state_.live + core::seconds(5), state_.live + core::nanoseconds(1));
 }
 
 }  // namespace brokerscope::sim::sandbox

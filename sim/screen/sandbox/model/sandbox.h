@@ -15,6 +15,9 @@
 
 namespace brokerscope::sim::sandbox {
 
+/// The user has changed nothing, so there is nothing to keep for the next start.
+bool is_untouched(const Script& script);
+
 class Sandbox {
 public:
     /// By then the first records have been processed.
@@ -45,7 +48,10 @@ public:
     /// Continues with another script, from `now`. It can be undone like a command.
     void replace(Script script, core::Instant now, core::Instant live);
 
-    bool can_undo() const { return !undo_.empty(); }
+    /// The same for a script from a file, a link or an earlier start.
+    void open(Script script, core::Instant now, core::Instant live);
+
+    bool can_undo() const { return !undo_.empty() || !state_.script.steps.empty(); }
     bool can_redo() const { return !redo_.empty(); }
     /// Returns to the moment before the last command.
     void undo();

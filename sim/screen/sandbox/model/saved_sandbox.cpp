@@ -58,8 +58,4 @@ std::optional<SavedSandbox> parse_saved(std::string_view file) {
     return SavedSandbox{std::move(*script), now, live};
 }
 
-bool is_untouched(const Script& script) {
-    return script.start == Setup{} && script.found.empty() && script.steps.empty();
-}
-
 }  // namespace brokerscope::sim::sandbox

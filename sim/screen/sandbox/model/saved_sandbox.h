@@ -22,7 +22,4 @@ std::string saved_text(const Sandbox& sandbox);
 /// afterward. The sandbox would ignore such an edit, so the file must open as a scenario.
 std::optional<SavedSandbox> parse_saved(std::string_view file);
 
-/// The user has changed nothing, so there is nothing to keep for the next start.
-bool is_untouched(const Script& script);
-
 }  // namespace brokerscope::sim::sandbox

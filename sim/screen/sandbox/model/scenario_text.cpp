@@ -17,17 +17,20 @@ std::string time_text(core::Instant time) { return scenario::to_string(time - co
 std::string producer_text(const DeclaredClient& client, core::Instant end) {
     const Settings& settings = client.settings;
     // Producers take turns within a second. Their keys spread evenly over two or three partitions.
-    core::Instant first = client.start + core::milliseconds(2000) +
-                          core::milliseconds(250) * ((number_of(client.node) - 1) % 4);
-    // A producer needs a `send` entry. By hand, its only record comes after the latest moment.
-    if (settings.sends_by_hand) first = std::max(first, end - core::seconds(1));
+    const core::Instant first = client.start + core::milliseconds(2000) +
+                                core::milliseconds(250) * ((number_of(client.node) - 1) % 4);
+    // The account would miss whatever is planned and never sent.
+    end = std::min(end, client.stop);
+    const std::string schedule =
+        settings.sends_by_hand || end <= first
+            ? "count: 0"
+            : fmt::format("every: 1s, from: {}, to: {}", time_text(first), time_text(end));
     return fmt::format(
         "    producer: {{acks: {}, enable.idempotence: {}, request.timeout.ms: 8s,\n"
         "               delivery.timeout.ms: 60s, metadata.max.age.ms: 3s}}\n"
-        "    send: {{topic: {}, key: \"user-{{{} + n % {}}}\", every: 1s, from: {}, to: {}}}\n",
+        "    send: {{topic: {}, key: \"user-{{{} + n % {}}}\", {}}}\n",
         acks_words[std::to_underlying(settings.acks)], settings.idempotence, client.topic,
-        first_user, users, time_text(first),
-        time_text(std::max(end, first + core::milliseconds(1))));
+        first_user, users, schedule);
 }
 
 std::string consumer_text(const DeclaredClient& client) {
@@ -82,7 +85,7 @@ std::string Deployment::share_groups_text() const {
     return text;
 }
 
-std::string Deployment::scenario_text(core::Instant end) const {
+std::string Deployment::scenario_text(core::Instant end, core::Instant last_send) const {
     std::string text = fmt::format(
         "scenario: sandbox\n"
         "title: {{en: Sandbox, zh: 沙盒}}\n"
@@ -123,7 +126,7 @@ std::string Deployment::scenario_text(core::Instant end) const {
         text += fmt::format("  {}:\n", client.node);
         if (client.start > core::Instant{})
             text += fmt::format("    start: {}\n", time_text(client.start));
-        text += client.group.empty()                   ? producer_text(client, end)
+        text += client.group.empty() ? producer_text(client, std::min(end, last_send))
                 : share_groups_.contains(client.group) ? share_consumer_text(client)
                                                        : consumer_text(client);
     }

@@ -18,7 +18,9 @@ Callout loss(const Pad& pad, const Harm& harm, const std::string& record) {
         return {pad.say("Record {} counted as sent, but no broker wrote it.", record),
                 pad.say("With acks=0 the producer gets no response, so it never retries.")};
     const std::string headline =
-        pad.say("Record {} was acked by {}, and is lost.", record, pad.node(harm.node));
+        pad.sandbox.deployment().awaits_acks(pad.source.text(harm.record.client))
+            ? pad.say("Record {} was acked by {}, and is lost.", record, pad.node(harm.node))
+            : pad.say("Record {} counted as sent, and is lost.", record);
     if (harm.node == harm.other_node)
         return {headline, pad.say("It was only in the page cache, which a power loss erases.")};
     return {headline, pad.say("{} became the leader of {} without having it.",
@@ -188,7 +190,9 @@ Callout about_retrial(const Pad& pad, const Retrial& trial) {
     const std::string remedy = pad.remedy(trial.remedy);
     if (pad.sandbox.now() < trial.until || !trial.without)
         return {pad.say("Trying again with {}.", remedy),
-                pad.say("The same faults strike at the same times.")};
+                pad.sandbox.script().found.empty()
+                    ? pad.say("The same faults strike at the same times.")
+                    : pad.say("The same faults strike at the same steps, which may come later.")};
     const Scores& with = pad.account.scores;
     const Scores& without = *trial.without;
     Callout callout{trial.remedy != Remedy::idempotence

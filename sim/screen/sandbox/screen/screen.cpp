@@ -380,7 +380,7 @@ Request Screen::press(std::string_view entity, double across) {
 }
 
 void Screen::open(Script script, core::Instant now, core::Instant live) {
-    sandbox_.replace(std::move(script), now, live);
+    sandbox_.open(std::move(script), now, live);
     state_.is_playing = false;
     state_.subject = {};
     state_.zoom.reset();

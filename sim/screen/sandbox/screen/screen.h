@@ -52,6 +52,9 @@ public:
 
     /// Shows another script at `now`, with the clock stopped.
     void open(Script script, core::Instant now, core::Instant live);
+    /// The topic and the zoom, for a link, and the other way around.
+    std::string shown() const;
+    void show_again(std::string_view shown);
     void set_preferences(Preferences preferences) { state_.preferences = preferences; }
     void set_key(std::string key) { state_.key = std::move(key); }
     void set_value(std::string value) { state_.value = std::move(value); }

@@ -5,6 +5,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <sstream>
+
 namespace brokerscope::sim::sandbox {
 
 Status Screen::status() const {
@@ -32,6 +35,19 @@ Menu Screen::menu(std::string_view language) const {
 }
 
 std::string Screen::scenario_text() const { return sandbox_.scenario_text(); }
+
+std::string Screen::shown() const {
+    return fmt::format("{} {}", state_.topic, state_.zoom.value_or(-1));
+}
+
+void Screen::show_again(std::string_view shown) {
+    std::istringstream words{std::string(shown)};
+    std::size_t topic = 0;
+    int zoom = -1;
+    if (!(words >> topic >> zoom)) return;
+    state_.topic = std::min<std::size_t>(topic, topics_max);
+    if (zoom >= 0) state_.zoom = std::min(zoom, partitions_max);
+}
 
 std::string Screen::saved_text() const { return sandbox::saved_text(sandbox_); }
 

@@ -26,10 +26,12 @@ bool skips_crc_checks(const scenario::Settings& consumer) {
 /// One thread: a queue of its own, one job at a time.
 class ConsumingApplication::Worker {
 public:
-    Worker(ConsumingApplication& application, std::int32_t index)
+    Worker(ConsumingApplication& application, std::int32_t index, core::Clock& work_clock)
         : application_(application),
           index_(index),
-          timer_(application.env_.clock(), [this] { on_time(); }) {}
+          work_clock_(work_clock),
+          timer_(work_clock, [this] { on_time(); }),
+          pause_(application.env_.clock(), [this] { on_pause_ended(); }) {}
 
     void enqueue(Job job) {
         queue_.push_back(std::move(job));
@@ -124,7 +126,21 @@ private:
                 work();
                 application_.on_finished();
             });
-        timer_.arm(std::max(retry_pause, application_.takes(*job_)));
+        retry();
+    }
+
+    /// The next attempt overlaps the pause, and a slow CPU stretches only the attempt.
+    void retry() {
+        ASSERT(job_.has_value());
+        const core::Duration time = application_.takes(*job_);
+        if (time >= retry_pause) return timer_.arm(time);
+        retry_done_ = work_clock_.now() + time;
+        pause_.arm(retry_pause);
+    }
+
+    void on_pause_ended() {
+        if (work_clock_.now() < retry_done_) return timer_.arm_at(retry_done_);
+        on_time();
     }
 
     void end_job(bool done, core::AcknowledgeType type = core::AcknowledgeType::accept) {
@@ -138,7 +154,10 @@ private:
     std::deque<Job> queue_;
     std::optional<Job> job_;
     bool working_ = false;
+    core::Clock& work_clock_;
     core::Timer timer_;
+    core::Timer pause_;
+    core::Instant retry_done_;  ///< on the work clock
 };
 
 ConsumingApplication::ConsumingApplication(core::Env& env, ConsumingParts parts,
@@ -177,7 +196,7 @@ ConsumingApplication::ConsumingApplication(core::Env& env, ConsumingParts parts,
     if (parts.output) open_output(std::move(*parts.output), parts.numbers);
 
     for (std::int32_t i = 0; i < spec.process.threads; ++i)
-        workers_.push_back(std::make_unique<Worker>(*this, i));
+        workers_.push_back(std::make_unique<Worker>(*this, i, parts.work_clock));
 }
 
 ConsumingApplication::~ConsumingApplication() = default;

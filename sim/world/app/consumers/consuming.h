@@ -37,7 +37,8 @@ struct ConsumingParts {
     std::optional<core::ProducerOptions> output;  ///< if it emits records or writes dead letters
     Outbox& numbers;                              ///< of the client's business records
     const RecordDirectory& records;
-    Sink* sink = nullptr;  ///< null: effects are only told; outlives the application
+    core::Clock& work_clock;  ///< on which `takes` passes
+    Sink* sink = nullptr;     ///< null: effects are only told; outlives the application
 };
 
 class ConsumingApplication {

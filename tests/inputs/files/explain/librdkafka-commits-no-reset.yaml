@@ -33,4 +33,4 @@ clients:
     subscribe: orders
 faults:
   - {when: {message.delivered: {api: Produce, kind: request, from: shop}, nth: 2}, do: {answer: NOT_ENOUGH_REPLICAS}}
-expect: {}
+expect: {guarantee: none}

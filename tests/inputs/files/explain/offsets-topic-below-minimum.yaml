@@ -18,7 +18,7 @@ clients:
   mailer:
     consumer: {group.id: mailer, auto.offset.reset: earliest, fetch.max.wait.ms: 50, group.protocol: consumer}
     assign: [orders/0, orders/1, orders/2, orders/3]
-    process: {takes: "uniform(1ms, 50ms)", effect: charge, sink: {sqlite: payments, inbox: insert-first}, commit: never}
+    process: {takes: "uniform(1ms, 50ms)", effect: charge, sink: {sqlite: payments-2, inbox: insert-first}, commit: never}
 faults:
   - {at: 31ms, do: {power-loss: {node: broker-1}}, for: 1215ms}
   - {at: 10ms, do: {set-quota: {client: shop, request.percentage: 85}}}

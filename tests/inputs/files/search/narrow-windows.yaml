@@ -15,10 +15,12 @@ variants:
   - name: fast-librdkafka
     title: Rare records, and work that is shorter than a commit
     set: {clients.billing.profile: librdkafka-2.0, clients.shop.send.every: 7100ms, clients.shop.send.count: 5}
+    expect: {lost-unheard: ">= 0"}
   - name: one-of-two-groups
     title: Only the second group stores offsets early
     set:
       clients.mail: {profile: librdkafka-2.0, consumer: {group.id: mail, auto.offset.reset: earliest}, subscribe: [orders], process: {takes: 3ms, effect: mail}}
+    expect: {lost-unheard: ">= 0"}
   - name: queue-first
     title: The record first, then the row
     set: {clients.shop.database: {orders: {write: queue-first}}}

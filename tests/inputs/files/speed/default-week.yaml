@@ -14,11 +14,11 @@ clients:
 faults:
   - {at: 45s, do: {shutdown: billing}, for: 65min}
   - {at: 2min, do: {clock.forward: 7d}}
-expect: {acked: 12, processed: 7}
+expect: {guarantee: none, acked: 12, processed: 7}
 variants:
   - name: six-days
     title: The consumer returns in time
     faults:
       - {at: 45s, do: {shutdown: billing}, for: 65min}
       - {at: 2min, do: {clock.forward: 6d}}
-    expect: {acked: 12, processed: 12, lost-delivery: 0}
+    expect: {guarantee: none, acked: 12, processed: 12, lost-delivery: 0}

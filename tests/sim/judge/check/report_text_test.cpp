@@ -76,7 +76,7 @@ TEST(ReportText, json_is_valid_for_any_bytes) {
 
 TEST(ReportText, a_time_during_startup_has_one_minus_sign) {
     const auto text_at = [](std::int64_t ns) {
-        return to_text(Report{.virtual_time_ns = ns}, "en", false, false);
+        return to_text(Report{.virtual_time_ns = ns}, "en", false, true);
     };
     EXPECT_THAT(text_at(-9'788'000'000), HasSubstr(", -9.788 s of virtual time"));
     EXPECT_THAT(text_at(-250'000'000), HasSubstr(", -0.250 s of virtual time"));
@@ -89,7 +89,8 @@ TEST(ReportText, a_time_during_startup_has_one_minus_sign) {
 
 TEST(ExplanationText, users_text_adds_no_escape_and_no_line) {
     const auto page = [](const std::string& text) {
-        Explanation explanation{.scenario = text, .variant = text, .title = text, .headline = text};
+        Explanation explanation{
+            .scenario = text, .variant = text, .title = text, .answer = {.headline = text}};
         explanation.story = explanation.why = explanation.prevention = {{.text = text}};
         explanation.logs = {{.text = text}};
         explanation.metrics = {{.node = text, .mbean = text}};

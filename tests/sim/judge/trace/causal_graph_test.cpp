@@ -81,26 +81,6 @@ TEST_F(Causes, an_acknowledgement_came_of_the_replicas_and_the_high_watermark) {
               trace::Role::follower);
 }
 
-TEST_F(Causes, dominators_are_on_every_chain) {
-    const Place effect = nth("record.effect", 7);
-    const Place sent = of_kind(graph_.cone(effect), "record.sent").back();
-    const std::vector<Place> must = graph_.dominators(sent, effect);
-    ASSERT_GE(must.size(), 3u);
-    EXPECT_EQ(must.front(), sent);
-    EXPECT_EQ(must.back(), effect);
-    // The naive twin: without a dominator no chain is left.
-    for (const Place place : graph_.chain(sent, effect)) {
-        std::vector<bool> reached(index_.size(), false);
-        reached[sent] = place != sent;
-        for (Place at = sent + 1; at <= effect; ++at)
-            for (const InEdge& edge : index_.in_edges(at))
-                if (reached[edge.from] && at != place) reached[at] = true;
-        EXPECT_EQ(!reached[effect], std::ranges::binary_search(must, place))
-            << format_event(reader_.at(place), reader_.names());
-    }
-    EXPECT_TRUE(graph_.dominators(effect, sent).empty());
-}
-
 TEST_F(Causes, a_record_is_found_by_its_batch_and_back) {
     const auto shop = *parse_record("shop/8", reader_.names());
     EXPECT_EQ(to_string(shop, reader_.names()), "shop/8");

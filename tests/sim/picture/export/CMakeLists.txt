@@ -1,5 +1,5 @@
 brokerscope_test(sim/picture/export
-    SOURCES dump_test.cpp export_test.cpp html_test.cpp svg_test.cpp
+    SOURCES dump_test.cpp export_test.cpp page_test.cpp svg_test.cpp
     DEPENDS core/record core/trace synthetic_run sim/picture/export sim/picture/scene sim/judge/trace)
 
 # The memory limit of tests/inputs/export_test.cpp at full size: 1 000 000 records in 500 MB.

@@ -2,8 +2,8 @@
 
 #include "core/base/random.h"
 #include "sim/picture/scene/charts/load_chart.h"
-#include "sim/picture/scene/logs/logs.h"
 #include "sim/picture/scene/membership.h"
+#include "sim/picture/stage/stage.h"
 #include "tests/sim/picture/scene/film.h"
 #include "tests/support/paths.h"
 
@@ -80,7 +80,10 @@ TEST(Lag, is_never_negative_in_a_hundred_thousand_states) {
                             base.pace,
                             base.flights,
                             base.index,
-                            {}};
+                            {},
+                            {},
+                            {},
+                            base.history};
         const GroupPartitionView& owned = turmoil.view.groups().front().partitions.front();
         const std::optional<Lag> lag = lag_of(moment, owned);
         if (lag) {
@@ -94,7 +97,7 @@ TEST(Lag, is_never_negative_in_a_hundred_thousand_states) {
         }
         if (i % 1000 != 0) continue;
         const Look look{.theme = light_theme(), .size = {1280, 400}};
-        for (const Item& item : logs(moment, look).items)
+        for (const Item& item : stage::draw(moment, look, {.zoom = "orders/0"}).items)
             ASSERT_FALSE(std::regex_search(item.text, negative)) << item.text;
     }
     EXPECT_GT(behind, 1000);

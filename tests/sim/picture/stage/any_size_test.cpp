@@ -1,6 +1,5 @@
 // Pictures of any size come to an end, also where there is no room for what they show.
 
-#include "sim/picture/scene/logs/logs.h"
 #include "sim/picture/scene/timeline/timeline.h"
 #include "sim/picture/stage/stage.h"
 #include "tests/sim/picture/scene/film.h"
@@ -37,7 +36,7 @@ TEST(AnySize, stage_logs_and_timeline_come_to_an_end) {
                                         .selected = {},
                                         .focus = {},
                                         .lit = {}};
-                        expect_finite(logs(moment, look));
+                        expect_finite(stage::draw(moment, look, {.zoom = "orders/0"}));
                         expect_finite(stage::draw(moment, look));
                         TimelineState state;
                         state.start = core::Instant{};

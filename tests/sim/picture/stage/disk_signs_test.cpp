@@ -2,7 +2,6 @@
 
 #include "sim/picture/scene/disk/disk_signs.h"
 
-#include "sim/picture/scene/logs/logs.h"
 #include "sim/picture/stage/stage.h"
 #include "tests/sim/picture/scene/film.h"
 #include "tests/sim/picture/scene/strict_eye.h"
@@ -68,7 +67,7 @@ TEST(DiskSigns, stand_at_the_broker_for_as_long_as_it_lasts) {
         EXPECT_EQ(sign->name, fmt::format("broker-2: {}", one.title));
         EXPECT_FALSE(sign->description.empty());
         EXPECT_TRUE(says(then, one.title)) << one.title;
-        EXPECT_NE(logs(film.at(ms(1200)), look).find(id), nullptr);
+        EXPECT_NE(stage::draw(film.at(ms(1200)), look, {.zoom = "orders/0"}).find(id), nullptr);
         for (const std::int64_t time : {299, 1400}) {
             const DrawList fine = stage::draw(film.at(ms(time)), look);
             EXPECT_EQ(fine.find(id), nullptr) << one.action << " at " << time;
@@ -122,11 +121,9 @@ TEST(DiskSigns, a_flipped_bit_is_a_crack_through_its_record_on_that_disk_alone) 
     Film film = film_of("",
                         "{at: 300ms, do: {disk.corrupt: {node: broker-2, partition: orders/0, "
                         "offset: 2}}}");
-    for (const bool together : {false, true}) {
-        Look now = look;
-        now.together = together;
+    for (const char* zoom : {"", "orders/0"}) {
         const Moment moment = film.at(ms(310));
-        const DrawList list = together ? logs(moment, now) : stage::draw(moment, now);
+        const DrawList list = stage::draw(moment, look, {.zoom = zoom});
         for (const char* broker : {"broker-1", "broker-2"}) {
             const Entity* record = list.find(fmt::format("record:orders/0@{}#2", broker));
             ASSERT_NE(record, nullptr) << broker;
@@ -142,7 +139,8 @@ TEST(DiskSigns, a_tombstone_is_told_from_other_records) {
         "",
         "{at: 3s, do: {send: {client: shop, topic: orders, partition: 0, key: k1, value: null}}}");
     const Moment moment = film.at(ms(3050));
-    for (const DrawList& list : {stage::draw(moment, look), logs(moment, look)}) {
+    for (const DrawList& list :
+         {stage::draw(moment, look), stage::draw(moment, look, {.zoom = "orders/0"})}) {
         std::set<std::string> marked;
         for (const Entity& entity : list.entities)
             if (entity.kind == EntityKind::record && entity.description.contains("tombstone"))

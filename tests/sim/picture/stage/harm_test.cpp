@@ -1,7 +1,6 @@
 // Harm is drawn where and when it happens, and it is the harm that the verdict finds.
 
 #include "sim/judge/view/records/harm.h"
-#include "sim/picture/scene/logs/logs.h"
 #include "sim/picture/scene/side_by_side.h"
 #include "sim/picture/stage/stage.h"
 #include "tests/sim/picture/scene/film.h"
@@ -118,10 +117,6 @@ TEST(Harm, lost_records_are_counted_and_stay_in_their_place) {
         EXPECT_GT(next->bounds.x, x) << id;
         x = next->bounds.x;
     }
-    const DrawList rows = logs(film.at(film.end()), wide_look());
-    ASSERT_NE(rows.find("mark:lost:shop/7"), nullptr);
-    EXPECT_NEAR(rows.find("mark:lost:shop/7")->bounds.centre().x,
-                rows.find("record:orders/0@broker-2#6")->bounds.centre().x, 1);
 }
 
 TEST(Harm, a_lost_record_stays_at_its_offset_until_another_takes_it) {
@@ -137,14 +132,16 @@ TEST(Harm, neither_a_fault_nor_a_focus_nor_the_future_is_harm) {
     Look look = wide_look();
     look.focus = {"node:broker-1"};
     EXPECT_FALSE(has_harm_colour(stage::draw(film.behind("node.crashed"), look)));
-    EXPECT_FALSE(has_harm_colour(logs(film.behind("node.crashed"), look)));
+    EXPECT_FALSE(
+        has_harm_colour(stage::draw(film.behind("node.crashed"), look, {.zoom = "orders/0"})));
     EXPECT_TRUE(has_harm_colour(stage::draw(film.at(film.end()), look)));
 }
 
 TEST(Harm, a_record_out_of_order_is_marked) {
     Film film(source_path("scenarios/ordering/order-retry-inflight.yaml"));
     for (const DrawList& list :
-         {stage::draw(film.at(film.end()), wide_look()), logs(film.at(film.end()), wide_look())})
+         {stage::draw(film.at(film.end()), wide_look()),
+          stage::draw(film.at(film.end()), wide_look(), {.zoom = "orders/0"})})
         EXPECT_TRUE(std::ranges::any_of(list.entities, [](const Entity& entity) {
             return entity.kind == EntityKind::record && entity.description.contains("out of order");
         }));

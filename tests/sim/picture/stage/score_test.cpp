@@ -54,8 +54,9 @@ void expect_score_of_account(Film& film) {
     const std::string score = final_score(film);
     SCOPED_TRACE(score);
     // A removed record is lost if its reader had a position before it.
-    const std::int64_t overtaken = records_with(report, {compacted, expired, topic_deleted}) -
-                                   number_in(score, R"((\d+) removed unread)");
+    const std::int64_t overtaken =
+        records_with(report, {compacted, tombstone_missed, expired, topic_deleted}) -
+        number_in(score, R"((\d+) removed unread)");
     EXPECT_GE(overtaken, 0);
     // The score also has harm in a log that a second copy or an inbox has made up for.
     const auto expect = [&](const std::string& pattern, std::int64_t listed, Check in_log) {
@@ -69,7 +70,8 @@ void expect_score_of_account(Film& film) {
     expect(R"(duplicated (\d+))", records_with(report, {repeated}, true), Check::dup_log);
     EXPECT_EQ(number_in(score, R"((\d+) withdrawn)"),
               records_with(report, {done_but_aborted, done_but_rolled_back}));
-    EXPECT_EQ(number_in(score, R"((\d+) dropped)"), records_with(report, {ignored, forgotten}));
+    EXPECT_EQ(number_in(score, R"((\d+) dropped)"),
+              records_with(report, {ignored, forgotten, unpublished, output_dropped}));
     EXPECT_EQ(number_in(score, R"((\d+) skipped on purpose)"), records_with(report, {bypassed}));
 }
 
@@ -103,7 +105,8 @@ bool is_counted(const HarmCounts& counts, const Report& report, Check check) {
         case Check::lost_silent:
             // A retry group can make up for these.
             return counts.lost + counts.dropped + counts.bypassed + counts.removed > 0 ||
-                   std::ranges::any_of(report.effects, &EffectEntry::has_several_paths);
+                   (check != Check::lost_effect &&
+                    std::ranges::any_of(report.effects, &EffectEntry::is_shared));
         case Check::dup_log:
         case Check::dup_effect: return counts.duplicated > 0;
         case Check::order_log:

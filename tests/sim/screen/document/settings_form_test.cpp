@@ -86,7 +86,8 @@ TEST(SettingsForm, a_change_that_the_variant_overrides_still_takes_effect) {
     EXPECT_EQ(acks.value, "all");
     const RunDocument changed = with_setting(safe, acks.change_to("0")).value();
     EXPECT_EQ(field_in(changed, "producer shop acks").value, "0");
-    EXPECT_EQ(changed.path, "") << "it must not replace the file with the variants";
+    EXPECT_EQ(changed.path, "shop.yaml");
+    EXPECT_THAT(changed.text, HasSubstr("{acks: 1}  # for speed"));
 }
 
 TEST(SettingsForm, adds_and_removes_topics_and_clients) {

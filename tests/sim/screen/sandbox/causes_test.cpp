@@ -191,15 +191,15 @@ TEST_F(SandboxCauses, an_explanation_stays_on_the_board) {
     explain("en");
     EXPECT_EQ(picture().find("node:broker-1")->bounds, broker);
     EXPECT_THAT(texts(), HasSubstr("Record #5 was acked by broker-2, and is lost."));
-    EXPECT_THAT(texts(), HasSubstr("Cause: a power loss on broker-2."));
+    EXPECT_THAT(texts(), HasSubstr("Cause: producer-1 got its acknowledgment before"));
     press({"button:forward"});
-    EXPECT_THAT(texts(), HasSubstr("broker-2 writes producer-1/5 to orders/0 at offset 2."));
+    EXPECT_THAT(texts(), HasSubstr("broker-2 stores producer-1/5 in orders/0"));
     EXPECT_EQ(score("lost"), 0) << "the board is at that moment";
     press({"button:dismiss"});
     EXPECT_EQ(screen.sandbox().now(), asked);
 
     press({"button:score:lost"});
-    EXPECT_THAT(explained("en"), HasSubstr("Fix: set"));
+    EXPECT_THAT(explained("en"), HasSubstr("Fix: Set"));
     EXPECT_NE(picture().find("button:remedy"), nullptr);
 }
 

@@ -26,9 +26,10 @@ void check_saved_file(SandboxPlayer& player) {
     ASSERT_TRUE(reopened) << text;
     EXPECT_EQ(Deployment(reopened->script).scenario_text(time_max),
               Deployment(sandbox.script()).scenario_text(time_max));
-    const sim::RunVerdict verdict = player.saved_report().verdict;
-    EXPECT_NE(verdict, sim::RunVerdict::invariant_broken) << text;
-    EXPECT_NE(verdict, sim::RunVerdict::not_as_expected) << text;
+    // A player may lose records, but only in ways that Kafka allows.
+    const sim::Report report = player.saved_report();
+    EXPECT_NE(report.verdict, sim::RunVerdict::invariant_broken) << text;
+    for (const sim::CheckRow& row : report.checks) EXPECT_TRUE(row.holds) << row.name << text;
 }
 
 void press_at_random(std::uint64_t seed, int actions) {

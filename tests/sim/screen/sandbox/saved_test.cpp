@@ -28,6 +28,30 @@ TEST_F(SandboxFile, reopens_at_its_cursor_with_its_reassignments_and_its_future)
     EXPECT_EQ(history_of(reopened.sandbox().run()), history_of(run()));
 }
 
+TEST_F(SandboxFile, has_exactly_the_records_of_the_score_after_producers_were_replaced) {
+    press({"button:acks:all"});
+    wait(10);
+    press({"button:sending:by-hand"});
+    wait(30);
+    const sim::Report report = saved_report();
+    ASSERT_EQ(report.account.size(), 1U);
+    EXPECT_EQ(report.account.front().total, score("sent"));
+    EXPECT_EQ(report.account.front()[sim::RecordEnd::once].count, score("processed"));
+}
+
+TEST_F(SandboxFile, a_rebalance_after_a_new_partition_names_the_topic) {
+    press({"button:consumers:+"});
+    wait(20);
+    press({"button:partitions:+"});
+    std::string seen;
+    for (int tenth = 0; tenth < 120; ++tenth) {
+        screen.advance(0.1);
+        seen += texts();
+    }
+    EXPECT_TRUE(seen.contains("the topics changed"));
+    EXPECT_FALSE(seen.contains("joined)"));
+}
+
 TEST(SandboxLink, of_every_version_has_the_same_commands) {
     const auto link = [](const std::string& head) {
         return "{" + head +

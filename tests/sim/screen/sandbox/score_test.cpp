@@ -63,18 +63,14 @@ TEST(SandboxScore, equals_the_account_once_it_has_settled) {
         SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
         const Scores live = sandbox.run().account(sandbox.deployment()).scores;
         const auto saved = sim::Recording::make(sim::scenario::load(text, "saved.yaml").value());
-        // A scenario's producer needs a `send` entry, so the file has one more record at its end.
-        std::vector<sim::Harm> harms(saved->harms().begin(), saved->harms().end());
-        std::erase_if(harms, [&](const sim::Harm& harm) {
-            return harm.time > sandbox.live() - core::seconds(1) &&
-                   sandbox.run().ledger().record(harm.record) == nullptr;
-        });
-        const sim::HarmCounts listed = sim::count_harm(harms, core::trace::EventId{UINT64_MAX - 1});
+        const sim::HarmCounts listed =
+            sim::count_harm(saved->harms(), core::trace::EventId{UINT64_MAX - 1});
         EXPECT_EQ(live[Score::lost], listed.lost);
         EXPECT_EQ(live[Score::duplicated], listed.duplicated);
         EXPECT_EQ(live[Score::out_of_order], listed.out_of_order);
         EXPECT_EQ(live[Score::failed], listed.failed + listed.dropped);
-        EXPECT_EQ(live[Score::acked] + 1, saved->report().counts.acked);
+        EXPECT_EQ(live[Score::sent], saved->report().counts.sent);
+        EXPECT_EQ(live[Score::acked], saved->report().counts.acked);
         harmed += listed.any() ? 1 : 0;
     }
     EXPECT_GT(harmed, 3);

@@ -57,6 +57,12 @@ TEST(Rebalance, an_eager_group_pauses_every_partition) {
     EXPECT_EQ(std::ranges::count(marks, "Rebalance", &scene::TimelineMark::label), 1);
 }
 
+TEST(Rebalance, the_pause_of_a_frozen_member_counts_from_when_it_froze) {
+    const RunPtr run =
+        second_member_joins("group.protocol: classic", "[{at: 15s, do: {pause: old}, for: 60s}]");
+    EXPECT_THAT(told_in(run), Contains(HasSubstr("were paused for up to 45 s")));
+}
+
 TEST(Rebalance, a_cooperative_group_pauses_only_what_moves) {
     const std::vector<std::string> told =
         told_in(second_member_joins("partition.assignment.strategy: "

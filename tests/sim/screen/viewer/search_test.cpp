@@ -1,5 +1,6 @@
 // The fault search of a run on the screen.
 
+#include "sim/screen/playback/run_tracks.h"
 #include "sim/screen/search/run_search.h"
 #include "tests/sim/screen/viewer/runs.h"
 
@@ -35,7 +36,8 @@ std::uint64_t first_failure(const SearchReport& report) {
 }
 
 TEST(RunSearch, a_failing_cell_leads_to_a_smaller_run_that_fails) {
-    RunSearch search = RunSearch::start(*shop("1"), {"at-least-once"}, "en", always).value();
+    RunSearch search =
+        RunSearch::start(*shop("1"), nullptr, {"at-least-once"}, "en", always).value();
     while (!search.report("en").has_failed && !search.report("en").is_finished)
         search.advance(always);
     const SearchReport report = search.report("en");
@@ -46,8 +48,26 @@ TEST(RunSearch, a_failing_cell_leads_to_a_smaller_run_that_fails) {
     EXPECT_FALSE(search.minimized(1'000'000, {}));
 }
 
+TEST(RunSearch, asks_about_the_check_that_the_scenario_names) {
+    scenario::Scenario story = shop("all")->scenario();
+    EXPECT_EQ(usual_guarantee(story), "at-least-once");
+    story.expect.checks.push_back({.name = "order-key"});
+    EXPECT_EQ(usual_guarantee(story), "key-order");
+}
+
+TEST(RunTracks, one_bar_names_all_brokers_that_fail_together) {
+    const RunPtr run = shop("all", R"(faults:
+  - {at: 1s, do: {power-loss: {node: broker-1}}, for: 2s}
+  - {at: 1s, do: {power-loss: {node: broker-2}}, for: 2s}
+)");
+    const RunTracks tracks = tracks_of(*run, "orders/0", "en");
+    ASSERT_EQ(tracks.faults.size(), 1U);
+    EXPECT_EQ(tracks.faults.front().label, "broker-1, broker-2 lost power");
+}
+
 TEST(RunSearch, an_unfinished_search_claims_no_pass) {
-    RunSearch search = RunSearch::start(*shop("all"), {"at-least-once"}, "en", always).value();
+    RunSearch search =
+        RunSearch::start(*shop("all"), nullptr, {"at-least-once"}, "en", always).value();
     search.advance(always);
     const SearchReport report = search.report("en");
     EXPECT_FALSE(report.is_finished || report.has_failed);
@@ -61,7 +81,8 @@ faults:
   - {at: 150ms, do: {cut: [broker-1, [broker-2, broker-3]]}, for: 1s}
   - {at: 450ms, do: {crash: broker-1}, for: 15s}
 )");
-    const RunSearch search = RunSearch::start(*failing, {"at-least-once"}, "en", always).value();
+    const RunSearch search =
+        RunSearch::start(*failing, nullptr, {"at-least-once"}, "en", always).value();
     EXPECT_THAT(search.report("en").sentences, Contains(HasSubstr("own faults were left out")));
 }
 
@@ -74,7 +95,7 @@ clients:
   shop: {send: {topic: orders, count: 3}}
   billing: {start: 2s, consumer: {group.id: billing}, subscribe: [orders], process: {effect: charge}}
 expect: {})"),
-                                          {"at-least-once"}, "en", always);
+                                          nullptr, {"at-least-once"}, "en", always);
     ASSERT_FALSE(refused);
     EXPECT_THAT(refused.error(), HasSubstr("even without faults"));
 }

@@ -17,10 +17,11 @@ protected:
 TEST_F(SweepWithFaults, a_failure_is_replayed_by_its_command_and_saved) {
     const Output found = run("sweep calm.yaml --faults one-broker --seeds 1..4 --save out");
     EXPECT_EQ(found.exit, 1) << found.text;
-    EXPECT_THAT(found.text, HasSubstr("minimized: out/sweep-without-faults-lost-acked-seed-"));
+    EXPECT_THAT(found.text, HasSubstr("explain out/sweep-without-faults-lost-acked-seed-"));
+    const Output details = run("sweep calm.yaml --faults one-broker --seeds 1..4 -v");
     const auto replay = std::ranges::find_if(
-        found.lines, [](const std::string& line) { return line.contains("--print"); });
-    ASSERT_NE(replay, found.lines.end()) << found.text;
+        details.lines, [](const std::string& line) { return line.ends_with("run -"); });
+    ASSERT_NE(replay, details.lines.end()) << details.text;
     for (const std::string& command :
          {*replay, std::string("brokerscope run out/*.yaml"),
           std::string("brokerscope shrink out/*.yaml -q | brokerscope run -")}) {
@@ -30,13 +31,34 @@ TEST_F(SweepWithFaults, a_failure_is_replayed_by_its_command_and_saved) {
     }
 }
 
+TEST_F(SweepWithFaults, one_check_that_breaks_in_two_ways_has_two_causes) {
+    const std::string sweep = "sweep calm.yaml --faults one-broker,power --seeds 1..12";
+    const Output found = run(sweep + " --save out --out sum.json");
+    EXPECT_THAT(found.text, ContainsRegex("1[.] shop/. was acknowledged, and then lost[.] [(]"));
+    EXPECT_THAT(found.text, HasSubstr("before the record was replicated (acks=1)."));
+    EXPECT_THAT(found.text, HasSubstr("no longer had the record."));
+    EXPECT_THAT(found.text, Not(HasSubstr("lost-acked  ")));
+    EXPECT_THAT(found.text, HasSubstr(shell("brokerscope merge sum.json").text));
+    // Each saved file fails for the cause under which it is listed.
+    EXPECT_THAT(run("explain out/*-seed-2.yaml").text, HasSubstr("lost power before flushing it."));
+    EXPECT_THAT(run("explain out/*-seed-3.yaml").text,
+                HasSubstr("before the record was replicated (acks=1)."));
+}
+
+TEST_F(SweepWithFaults, a_long_search_tells_a_cause_before_it_ends) {
+    const Output first = shell(
+        "timeout 60 brokerscope sweep calm.yaml --faults one-broker --seeds 1..1000000 2>&1 | "
+        "grep -m 1 Found:");
+    EXPECT_THAT(first.text, HasSubstr("was acknowledged, and then lost."));
+}
+
 TEST_F(SweepWithFaults, a_pass_says_what_was_tried_and_what_was_not) {
     const std::string sweep =
         "sweep calm.yaml --set clients.shop.producer.acks=all --faults one-broker --seeds 1..5";
     const Output passed = run(sweep);
     EXPECT_EQ(passed.exit, 0) << passed.text;
     EXPECT_THAT(passed.text, ContainsRegex("Tried [1-5] of [0-9,]+ single faults"));
-    EXPECT_THAT(passed.text, HasSubstr("Ran no storms."));
+    EXPECT_THAT(passed.text, HasSubstr("No run had several faults."));
     EXPECT_THAT(passed.text, ContainsRegex("Never tried: .*network faults"));
     EXPECT_THAT(passed.text, HasSubstr("For the whole search, run seeds 1.."));
     const std::string details = run(sweep + " -v").text;

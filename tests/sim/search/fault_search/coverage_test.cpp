@@ -30,16 +30,16 @@ expect: {lost-acked: 0}
 };
 
 TEST_F(SearchCoverage, a_busy_topic_does_not_take_all_the_faults) {
-    const Output found = run("sweep quiet-weak-topic.yaml --faults one-broker --seeds 121..220");
+    const Output found = run("sweep quiet-weak-topic.yaml --faults one-broker --seeds 121..220 -v");
     EXPECT_THAT(found.text, HasSubstr("then broker-power-loss at acknowledged-on-leader-only"));
-    EXPECT_THAT(found.lines.back(),
-                HasSubstr("not-as-expected; lost-acked was guaranteed in no run"));
+    EXPECT_THAT(found.text, HasSubstr("lost-acked is broken"));
 }
 
 TEST_F(SearchCoverage, the_controller_is_the_whole_quorum) {
     for (const std::string variant : {"", " --variant other-controller"})
-        EXPECT_THAT(run("sweep controller-down.yaml --faults network --seeds 1..10" + variant).text,
-                    HasSubstr("lost-acked found"));
+        EXPECT_THAT(
+            run("sweep controller-down.yaml --faults network --seeds 1..10 -v" + variant).text,
+            HasSubstr("lost-acked found"));
 }
 
 TEST_F(SearchCoverage, a_rack_takes_its_controllers_with_it) {
@@ -91,7 +91,7 @@ TEST_F(SearchCoverage, storms_are_counted_in_text_json_and_html_and_add_up_from_
 TEST_F(SearchCoverage, a_shrunk_storm_has_a_few_faults_and_still_fails) {
     shell("cp " + source_path("tests/sim/search/fault_search/anomalies/kip-966.yaml") + " .");
     EXPECT_THAT(run("sweep kip-966.yaml --faults one-broker,network,clients,operations,errors "
-                    "--seeds 138 --save out")
+                    "--seeds 138 --save out -v")
                     .text,
                 ContainsRegex("a storm of [3-9][0-9] faults"));
     EXPECT_LE(std::stoi(shell("cat out/*.yaml | grep -c 'do:'").text), 8);

@@ -16,7 +16,7 @@ protected:
     /// The first 16 seeds are skipped, because they try only the common faults.
     std::string failing(const std::string& scenario, int last_seed) const {
         const Output output =
-            run("sweep " + scenario + " --seeds 17.." + std::to_string(last_seed));
+            run("sweep " + scenario + " -v --seeds 17.." + std::to_string(last_seed));
         EXPECT_EQ(output.exit, 1) << output.text;
         return output.text;
     }
@@ -26,7 +26,7 @@ TEST_F(NarrowWindows, a_pause_and_a_crash_expose_an_offset_that_is_stored_early)
     for (const char* scenario : {"librdkafka.yaml", "narrow-windows.yaml --variant fast-librdkafka",
                                  "narrow-windows.yaml --variant one-of-two-groups"})
         EXPECT_THAT(failing(scenario, 40),
-                    ContainsRegex("lost-effect found .*, then client-crash at commit"));
+                    ContainsRegex("lost-effect[^\n]*  [0-9]+ run.*, then client-crash at commit"));
 }
 
 TEST_F(NarrowWindows, a_held_end_of_a_transaction_tears_the_next_one) {
@@ -54,9 +54,9 @@ TEST_F(NarrowWindows, a_second_instance_races_an_inbox_that_is_checked_first) {
                 HasSubstr("dup-effect found"));
 }
 
-TEST_F(NarrowWindows, a_record_that_only_the_account_misses_is_named_by_its_guarantee) {
+TEST_F(NarrowWindows, a_record_that_its_producer_dropped_is_a_finding_of_its_own) {
     EXPECT_THAT(failing("librdkafka.yaml", 20),
-                ContainsRegex("at-least-once  1 run.* dropped .*buffered-not-sent"));
+                ContainsRegex("lost-unheard  1 run.* dropped .*buffered-not-sent"));
 }
 
 TEST_F(NarrowWindows, a_processor_that_exits_is_restarted) {
@@ -85,6 +85,7 @@ TEST_F(NarrowWindows, a_supervisor_gives_up_after_five_restarts) {
 TEST_F(NarrowWindows, a_pass_counts_the_losses_that_kafka_allows) {
     const Output passed = run("sweep hides-losses.yaml --seeds 1..20 -v --out all.json");
     EXPECT_EQ(passed.exit, 0);
+    EXPECT_THAT(run("merge all.json").text, HasSubstr("Allowed in 8 runs: acknowledged records"));
     for (const std::string& text : {passed.text, run("merge all.json -v").text}) {
         EXPECT_THAT(text, HasSubstr("allowed: lost-acked in 8 of 20 runs"));
         EXPECT_THAT(text, ContainsRegex("Kinds of step hit: produce, .*; not hit: .*transaction"));

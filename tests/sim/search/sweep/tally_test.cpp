@@ -88,7 +88,8 @@ TEST(Tally, reads_what_it_wrote_and_nothing_else) {
 TEST(Tally, reports_enforcement_and_idle_faults_also_of_failed_runs) {
     Tally tally{{fresh()}};
     for (std::uint64_t seed = 1; seed <= 20; ++seed) tally.scenarios[0].add(outcome(seed));
-    const std::string text = to_text(tally, false, false);
+    EXPECT_FALSE(to_text(tally, false, false).contains("lost-acked\n")) << "the table is for -v";
+    const std::string text = to_text(tally, false, true);
     EXPECT_TRUE(text.contains("          10           0  lost-acked\n")) << text;
     EXPECT_TRUE(text.contains("           0           4  unseen\n")) << text;
     EXPECT_TRUE(text.contains("A fault had no effect in 18 of 20 runs (90.0%).")) << text;
@@ -101,7 +102,7 @@ TEST(Tally, runs_from_a_file_without_coverage_are_not_counted_as_unenforced) {
                    "invariant-broken": 0, "died": 0},
         "faults": [{"fault": "0 crash", "struck": 4}, {"fault": "1 lose", "struck": 4}]}]})");
     ASSERT_TRUE(older) << older.error();
-    EXPECT_FALSE(to_text(*older, false, false).contains("guaranteed"));
+    EXPECT_FALSE(to_text(*older, false, true).contains("guaranteed"));
     Tally newer{{fresh()}};
     newer.scenarios[0].add(outcome(5));
     ASSERT_TRUE(older->add(newer));

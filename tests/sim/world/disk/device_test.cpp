@@ -191,7 +191,7 @@ TEST(Device, the_slowest_device_slowed_down_a_million_times_ends_in_the_future) 
     DiskProfile profile = arm();
     profile.throughput = 1;
     Device device(profile);
-    device.set_slowdown(1'000'000);
+    device.set_slowdown(Instant{}, 1'000'000);
     Duration wait;
     for (int i = 0; i < 1'000; ++i) wait = device.sync(Instant{}, 1'000 * mib);
     EXPECT_GT(wait, seconds(86'400));

@@ -113,7 +113,7 @@ TEST(Paths, changes_overlap_and_are_undone_one_by_one) {
     net.partition({{one}, {two}});
     EXPECT_TRUE(net.is_blocked(one, two));
     EXPECT_FALSE(net.is_blocked(one, three));
-    net.heal_all();
+    for (const sim::NetworkChange change : net.changes()) net.heal(change);
     EXPECT_FALSE(net.is_blocked(one, two));
 }
 

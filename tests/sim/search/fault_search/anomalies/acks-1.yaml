@@ -9,7 +9,7 @@ clients:
   till:
     producer: {acks: 1}
     send: {topic: payments, count: 40, start: 1s, every: 200ms, key: "card-{n % 4}"}
-expect: {lost-acked: 0}
+expect: {guarantee: none, lost-acked: 0}
 variants:
   - name: fixed
     set: {clients.till.producer.acks: all}

@@ -14,7 +14,7 @@ clients:
     consumer: {auto.offset.reset: earliest, client.rack: c}
     assign: [payments/0]
     process: {takes: 2ms, effect: book}
-expect: {inconsistent-offset: 0}
+expect: {guarantee: none, inconsistent-offset: 0}
 variants:
   - name: fixed
     set: {cluster.without: []}

@@ -13,7 +13,7 @@ clients:
   ledger:
     consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
     assign: [payments/0, payments/1]
-expect: {torn-txn: 0, aborted-read: 0, txn-lost: 0, hung-txn: 0}
+expect: {guarantee: none, torn-txn: 0, aborted-read: 0, txn-lost: 0, hung-txn: 0}
 variants:
   - name: fixed
     set: {cluster.version: "4.2"}

@@ -13,7 +13,7 @@ clients:
   ledger:
     consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
     assign: [payments/0, payments/1]
-expect: {hung-txn: 0}
+expect: {guarantee: none, hung-txn: 0}
 variants:
   - name: fixed
     set: {'cluster.config."unclean.leader.election.enable"': false}

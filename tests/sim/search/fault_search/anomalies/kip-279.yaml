@@ -10,7 +10,7 @@ clients:
   till:
     producer: {acks: all}
     send: {topic: payments, count: 40, start: 1s, every: 200ms, key: "card-{n % 4}"}
-expect: {divergent: 0}
+expect: {guarantee: none, divergent: 0}
 variants:
   - name: fixed
     set: {cluster.without: []}

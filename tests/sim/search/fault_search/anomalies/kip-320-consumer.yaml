@@ -14,7 +14,7 @@ clients:
     consumer: {auto.offset.reset: earliest}
     assign: [payments/0]
     process: {takes: 2ms, effect: book}
-expect: {lost-effect: 0}
+expect: {guarantee: none, lost-effect: 0}
 variants:
   - name: fixed
     set: {cluster.without: []}

@@ -19,7 +19,7 @@ clients:
     producer: {transactional.id: printer-tx}
     subscribe: payments
     process: {takes: 5ms, emit: receipts, commit: in-transaction}
-expect: {eos-loop: 0}
+expect: {guarantee: none, eos-loop: 0}
 variants:
   - name: fixed
     set: {cluster.without: []}

@@ -10,7 +10,7 @@ clients:
   till:
     producer: {acks: all}
     send: {topic: payments, count: 40, start: 1s, every: 200ms, key: "card-{n % 4}"}
-expect: {lost-acked: 0}
+expect: {guarantee: none, lost-acked: 0}
 variants:
   - name: fixed
     set: {cluster.version: "4.1"}

@@ -1,0 +1,22 @@
+#pragma once
+// The answer about a run as a post-mortem, for a ticket, a wiki or a browser.
+
+#include "sim/explain/explanation.h"
+#include "sim/picture/scene/drawing/theme.h"
+#include "sim/session/recording.h"
+
+namespace brokerscope::sim {
+
+struct Incident {
+    std::shared_ptr<const Recording> recording;
+    Explanation explanation;
+    /// The command that replays its trace file. Empty: it is replayed from its scenario.
+    std::string replay = {};
+};
+
+std::string postmortem_markdown(const Incident& incident, std::string_view language);
+/// The same, with the stage at each step.
+std::string postmortem_html(const Incident& incident, std::string_view language,
+                            const scene::Theme& theme);
+
+}  // namespace brokerscope::sim
