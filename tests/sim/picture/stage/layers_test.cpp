@@ -116,8 +116,11 @@ TEST(Layers, an_injected_error_does_not_look_like_an_ack) {
 TEST(Layers, the_buffer_is_full_when_send_fails_for_lack_of_space) {
     Film film = library_film("patterns/flow-buffer-full");
     EXPECT_THAT(words_in(layered(film.behind("record.sent"))), Not(HasSubstr("Buffer full")));
-    EXPECT_THAT(words_in(layered(film.behind("record.refused", 3)), "node:shop"),
-                AllOf(HasSubstr("Buffer full"), HasSubstr("3 failed")));
+    // The shop ignores the errors, so the account counts these records as dropped.
+    const Moment full = film.behind("record.refused", 3);
+    EXPECT_EQ(count_harm(full.harms, full.view.last_event()).dropped, 3);
+    EXPECT_THAT(words_in(layered(full), "node:shop"),
+                AllOf(HasSubstr("Buffer full"), HasSubstr("3 dropped")));
 }
 
 TEST(Layers, a_rejected_call_does_not_wait_in_the_queue) {
