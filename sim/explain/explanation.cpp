@@ -57,7 +57,10 @@ private:
         const Analysis found{.example = {.records = {record}},
                              .history = history_of(run_, settings_, record)};
         tell_history(found);
-        made_.answer.headline = words_.sentence(life_text(life, made_.records.front(), words_));
+        const std::string& name = made_.records.front();
+        const std::string harm = record_harm_text(question_.check, name, what_.report, words_);
+        made_.answer.headline =
+            words_.sentence(harm.empty() ? life_text(life, name, words_) : harm);
         if (!found.history.findings.empty()) narrator_.tell_cause(found, what_.report, made_);
         return {};
     }

@@ -279,6 +279,29 @@ std::string no_harm_text(const Report& report, std::string_view check, const Wor
         "nothing stalled for long");
 }
 
+std::string record_harm_text(std::string_view check, const std::string& record,
+                             const Report& report, const Words& words) {
+    const auto row = std::ranges::find(report.checks, check, &CheckRow::name);
+    const std::optional<scenario::RecordName> name = scenario::parse_record(record);
+    if (row == report.checks.end() || !name) return {};
+    // A report has a witness for only a few violations of each kind, but the record of all.
+    for (const CheckRow::Kind& kind : row->kinds) {
+        if (kind.first.records.empty() ||
+            !kind.first.records.back().starts_with(name->client + "/") ||
+            !std::ranges::contains(kind.numbers, name->number))
+            continue;
+        if (cause::is_one_of(check, "order-log|order-key"))
+            return words.say("{record} was overtaken by a later record", {{"record", record}});
+        if (!cause::is_one_of(check, "lost-acked|lost-delivery|lost-effect|dup-log|dup-effect"))
+            return {};
+        CheckRow::Seen seen = kind.first;
+        seen.records = {record};
+        return violation_text({.kind = cause::Harm::Kind::check, .name = row->name}, seen, report,
+                              words);
+    }
+    return {};
+}
+
 std::string life_text(Moments life, const std::string& record, const Words& words) {
     std::vector<std::string> pollers;
     for (const Moment& one : life)

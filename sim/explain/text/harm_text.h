@@ -15,6 +15,9 @@ std::string amount_text(const cause::Harm& harm, std::int64_t value);
 std::string counted_text(const cause::Harm& harm, std::int64_t value, const Words& words);
 /// For a run that has nothing of what `check` asks for.
 std::string no_harm_text(const Report& report, std::string_view check, const Words& words);
+/// How this very record violates `check`; empty if it does not, or if only a witness could say.
+std::string record_harm_text(std::string_view check, const std::string& record,
+                             const Report& report, const Words& words);
 /// What became of a record.
 std::string life_text(Moments life, const std::string& record, const Words& words);
 

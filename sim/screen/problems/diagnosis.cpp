@@ -103,10 +103,12 @@ Diagnosis diagnose(const Recording& recording, const ListedProblem& problem,
     for (std::size_t i = 0; i < found->groups.size(); ++i)
         if (!found->groups[i].is_distinct) made.consequences.push_back(i);
     if (!options.record.empty() && std::ranges::count(found->records, options.record) == 0)
-        if (auto life =
-                explain(recording,
-                        {.record = options.record, .language = question.language, .is_brief = true},
-                        reruns)) {
+        if (auto life = explain(recording,
+                                {.check = question.check,
+                                 .record = options.record,
+                                 .language = question.language,
+                                 .is_brief = true},
+                                reruns)) {
             made.headline = life->answer.headline;
             made.cause = life->answer.cause;
             made.steps = life->answer.steps;
