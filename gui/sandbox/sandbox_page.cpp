@@ -57,6 +57,7 @@ SandboxPage::SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent
     setWalks({"button:", "node:", "group:", "partition:"});
     const auto look = [this] {
         setAccessibleName(workspace_.say("Sandbox"));
+        if (isVisible()) answer();
         refresh();
     };
     for (const auto signal :
@@ -127,6 +128,7 @@ void SandboxPage::hideEvent(QHideEvent* event) {
 
 void SandboxPage::advance(double seconds) {
     if (screen_.advance(seconds)) refresh();
+    answer();
 }
 
 void SandboxPage::pressAt(const QString& entity, QPointF place) {
@@ -142,7 +144,6 @@ void SandboxPage::press(std::string_view entity, double across) {
         case sandbox::Request::ask_for_value: askForValue(); break;
         case sandbox::Request::search: search(); break;
         case sandbox::Request::stop_work: workspace_.engine().cancel(std::exchange(job_, 0)); break;
-        case sandbox::Request::explain: explain(); break;
         case sandbox::Request::list_problems:
             Q_EMIT problemsWanted(screen_.focus().value_or(sandbox::Focus{}));
             break;
@@ -155,6 +156,7 @@ void SandboxPage::press(std::string_view entity, double across) {
             break;
         case sandbox::Request::none: break;
     }
+    answer();
     // A script expects to see what its click did, without letting time pass.
     if (manual_) screen_.come_to_rest();
     Q_EMIT changed();
@@ -211,6 +213,7 @@ void SandboxPage::askForText(const QString& title, const QString& label, const s
 }
 
 void SandboxPage::search() {
+    workspace_.engine().cancel(job_);
     job_ = workspace_.engine().post(
         [setup = screen_.sandbox().deployment().setup()](const JobControl& control) {
             return sandbox::break_it(setup, [&](std::uint64_t done, std::uint64_t total) {
@@ -228,17 +231,18 @@ void SandboxPage::search() {
         });
 }
 
-void SandboxPage::explain() {
-    const std::string language = workspace_.language();
+void SandboxPage::answer() {
+    const auto inquiry = screen_.take_inquiry(workspace_.language());
+    if (!inquiry) return;
+    workspace_.engine().cancel(job_);
     job_ = workspace_.engine().post(
-        [text = screen_.scenario_text(), focus = screen_.focus().value_or(sandbox::Focus{}),
-         language](const JobControl& control) {
-            return sandbox::story_of(text, focus, language, control.asker());
+        [inquiry = *inquiry](const JobControl& control) {
+            return sandbox::answer_to(inquiry, control.asker());
         },
-        [page = QPointer(this), language](const sandbox::RecordStory& story) {
+        [page = QPointer(this), inquiry = *inquiry](sim::Diagnosis found) {
             if (page.isNull()) return;
             page->job_ = 0;
-            page->screen_.show_story(story, language);
+            page->screen_.show_answer(inquiry, std::move(found));
             page->refresh();
         });
 }

@@ -64,7 +64,7 @@ private:
     void askForText(const QString& title, const QString& label, const std::string& text,
                     void (sim::sandbox::Screen::*set)(std::string));
     void search();
-    void explain();
+    void answer();
 
     Workspace& workspace_;
     sim::sandbox::Screen screen_;

@@ -20,6 +20,8 @@ public:
         built_.set_preferences({.reduces_motion = context_.reduces_motion,
                                 .is_slide = context_.is_slide,
                                 .follows_story = true});
+        // Before the clock moves, so that the user has seen a new harm while its cause is sought.
+        answer();
         built_.advance(seconds);
         Frame frame{.is_moving = built_.status().is_moving};
         frame.panes.push_back(
@@ -68,7 +70,6 @@ private:
                      {{"label",
                        context_.say("Value of the records that you send (empty for a number):")},
                       {"text", built_.state().value}}}};
-            case sandbox::Request::explain: explain(); break;
             case sandbox::Request::list_problems: {
                 Json reply = as_document(Json::object());
                 reply["go"]["check"] = built_.focus().value_or(sandbox::Focus{}).check;
@@ -82,15 +83,18 @@ private:
             case sandbox::Request::stop_work:
             case sandbox::Request::none: break;
         }
+        // A press can be canceled, and a frame cannot.
+        if (built_.state().shows_whole_answer()) answer();
         return Json::object();
     }
 
-    void explain() {
-        const auto go_on = context_.working(msg("Rerunning to find the cause…"));
-        built_.show_story(
-            sandbox::story_of(built_.scenario_text(), built_.focus().value_or(sandbox::Focus{}),
-                              context_.say.language(), go_on),
-            context_.say.language());
+    void answer() {
+        const auto inquiry = built_.take_inquiry(context_.say.language());
+        if (!inquiry) return;
+        const std::function<bool()> go_on =
+            inquiry->is_asked ? context_.working(msg("Rerunning to find the cause…"))
+                              : [] { return true; };
+        built_.show_answer(*inquiry, sandbox::answer_to(*inquiry, go_on));
     }
 
     Json menu() {

@@ -68,8 +68,9 @@ AccountEntry entry_of(const Sections& sections, const Section& section, bool jud
 }  // namespace
 
 ChecksAndAccount check_and_account(const Judgement& judgement, const RunRecord& run,
-                                   std::span<const FaultRow> faults, RecordList* list) {
-    const Evidence evidence(judgement);
+                                   std::span<const FaultRow> faults, RecordList* list,
+                                   const std::vector<Unread>* present_logs) {
+    const Evidence evidence(judgement, present_logs);
     std::vector<Scope> scopes = scopes_with_parts(judgement);
     const bool asks_total_order = scenario::asks_for_total_order(run.scenario);
     CheckResults checks;

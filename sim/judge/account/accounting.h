@@ -19,7 +19,11 @@ struct ChecksAndAccount {
 };
 
 /// Also fills `list` unless it is null, which costs time and memory for every record.
+///
+/// With `present_logs`, the run is still going on. Only `list` is then meaningful, and a record
+/// waits in it until an event has decided its end.
 ChecksAndAccount check_and_account(const Judgement& judgement, const RunRecord& run,
-                                   std::span<const FaultRow> faults, RecordList* list = nullptr);
+                                   std::span<const FaultRow> faults, RecordList* list = nullptr,
+                                   const std::vector<Unread>* present_logs = nullptr);
 
 }  // namespace brokerscope::sim

@@ -143,6 +143,8 @@ trace::EventId DecidingEvents::lost(RecordSlot record) const {
             return std::max(state.acked, last.event);
     } else if (dropped_requests_.contains(record)) {
         return std::max(state.acked, event_in(dropped_requests_, record));
+    } else if (evidence_.is_ongoing()) {
+        return trace::no_event;  // with acks=0, it counts as acknowledged while it is in flight
     }
     const auto starts = run_.incidents.leader_starts.find(partition);
     if (starts == run_.incidents.leader_starts.end()) return trace::no_event;
@@ -170,6 +172,23 @@ trace::EventId DecidingEvents::removed(RecordSlot record, RecordEnd end) const {
     return std::max(history_.deleted_at(place.partition), history_.state(record).sent);
 }
 
+/// A reader is past an offset that a new leader has reused. It may still learn of the truncation
+/// and come back, until it polls a later record or resumes at a position that the log has.
+trace::EventId DecidingEvents::passed_after(const Scope& scope, Skip skip,
+                                            trace::EventId written) const {
+    const ScopeState::PartitionProgress& progress = scope.state->partitions.at(skip.partition);
+    const auto later = std::ranges::upper_bound(progress.polled, written, {}, &Reading::event);
+    if (later != progress.polled.end() && later->offset > skip.found->offset) return later->event;
+    if (progress.resets.empty()) return trace::no_event;
+    const PositionReset& last = progress.resets.back();
+    const Reading& tail = evidence_.written(skip.partition).back();
+    const bool has_resumed = progress.polled.empty() || progress.polled.back().event < last.event;
+    const bool is_in_range = scope.rule.is_share || last.to <= tail.offset + tail.count;
+    return has_resumed && is_in_range && last.to > skip.found->offset
+               ? std::max(written, last.event)
+               : trace::no_event;
+}
+
 DecidingEvents::Decision DecidingEvents::skipped(const Scope& scope, RecordEnd end,
                                                  Skip skip) const {
     const core::Offset offset = skip.found->offset;
@@ -188,7 +207,10 @@ DecidingEvents::Decision DecidingEvents::skipped(const Scope& scope, RecordEnd e
             decision.event = std::min(decision.event, reset.event);
             break;
         }
-        if (decision.event < written) decision.event = written;
+        if (evidence_.is_ongoing())
+            decision.event = passed_after(scope, skip, written);
+        else if (decision.event < written)
+            decision.event = written;
         return decision;
     }
     decision.node = node;
@@ -198,9 +220,18 @@ DecidingEvents::Decision DecidingEvents::skipped(const Scope& scope, RecordEnd e
                              progress->second.given_up.contains(offset);
     if (is_given_up && failure != run_.incidents.first_failures.end())
         decision.event = std::max(failure->second, poll);
-    else if (!is_given_up && end != RecordEnd::archived)
-        // It is not lost while a process still has it, whatever was committed.
-        decision.event = later_of(decision.event, process_ended(node, poll));
+    if (is_given_up || end == RecordEnd::archived) return decision;
+    // It is not lost while a process still has it, whatever was committed.
+    trace::EventId let_go = process_ended(node, poll);
+    if (evidence_.is_ongoing()) {
+        // After a failed commit, an application seeks back and drops the rest of its poll.
+        for (const PositionReset& reset : progress->second.resets)
+            if (reset.node == node && reset.event > poll &&
+                evidence_.names.text(reset.policy) == "seek")
+                let_go = std::min(let_go, reset.event);
+        if (let_go == trace::no_event) return {};
+    }
+    decision.event = later_of(decision.event, let_go);
     return decision;
 }
 

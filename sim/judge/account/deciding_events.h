@@ -2,7 +2,8 @@
 // When each record came to its end. Most ends show only in the final logs, but a picture must show
 // them from the moment when they happened, and no earlier.
 //
-// `no_event` means that only the end of the run shows it.
+// `no_event` means that only the end of the run shows it. In a run that is still going on, such a
+// record has no end yet.
 
 #include "sim/events/record_id.h"
 #include "sim/judge/account/listing.h"
@@ -58,6 +59,7 @@ private:
     trace::EventId process_ended(trace::Name node, trace::EventId since) const;
     trace::EventId removed(RecordSlot record, RecordEnd end) const;
     Decision skipped(const Scope& scope, RecordEnd end, Skip skip) const;
+    trace::EventId passed_after(const Scope& scope, Skip skip, trace::EventId written) const;
 
     const Listing& listing_;
     const RunRecord& run_;

@@ -31,6 +31,7 @@ private:
 
     /// Several effects, or two checks, can find the same harm.
     void add(const Harm& harm) {
+        if (evidence_.is_ongoing() && harm.since == trace::no_event) return;
         if (harm.kind == Kind::finding ||
             known_.emplace(harm.kind, harm.record, harm.since, harm.offset, harm.node).second)
             harms_.push_back(harm);

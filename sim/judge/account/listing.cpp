@@ -106,6 +106,10 @@ private:
             row.decided = std::max(row.delivered, events_.withdrawn(record));
         else if (row.delivered == trace::no_event)
             row.decided = events_.undelivered(record, end, worker).event;
+        if (listing_.sections.evidence.is_ongoing() &&
+            std::min(row.delivered, row.decided) == trace::no_event)
+            row.end = listing_.sections.evidence.copies(record).count > 0 ? RecordEnd::unprocessed
+                                                                          : RecordEnd::uncommitted;
         list_.add(row);
     }
 

@@ -103,12 +103,16 @@ void Evidence::for_each_in(const std::vector<std::vector<Reading>>& readings, au
             history.for_each_record(partition, reading, visit);
 }
 
-Evidence::Evidence(const Judgement& judgement)
+Evidence::Evidence(const Judgement& judgement, const std::vector<Unread>* present_logs)
     : history(judgement.history),
       names(judgement.names),
+      is_ongoing_(present_logs != nullptr),
       fates_(history),
       allow_(judgement.allow),
       numbering_(judgement.numbering) {
+    if (is_ongoing_) audited_ = all_readings_of(*present_logs);
+    for (PartitionIndex partition = 0; partition < audited_.size(); ++partition)
+        if (history.is_deleted(partition)) audited_[partition].clear();
     if (history.transactions().is_used()) note_transactions(judgement);
     copies_ = count_copies(false);
     let_go_ = readings_of(judgement.let_go);
@@ -146,7 +150,9 @@ void Evidence::note_transactions(const Judgement& judgement) {
             offsets[batch.partition].push_back(
                 {.batch_offset = batch.base_offset, .content = batch.content});
     for (const auto& [name, log] : offsets) fates_.read(name, core::FlatMap::none, log);
-    for (const AuditedPartition& partition : history.audit()) audited_.push_back(partition.batches);
+    if (!is_ongoing_)
+        for (const AuditedPartition& partition : history.audit())
+            audited_.push_back(partition.batches);
     const auto held_back = all_readings_of(judgement.held_back);
     for (const auto& logs :
          {all_readings_of(judgement.logs), all_readings_of(judgement.deleted), audited_, held_back})

@@ -57,11 +57,14 @@ private:
 
 class Evidence {
 public:
-    explicit Evidence(const Judgement& judgement);
+    /// A run that is still going on has no final audit. `present_logs` then stands for it.
+    explicit Evidence(const Judgement& judgement,
+                      const std::vector<Unread>* present_logs = nullptr);
 
     const ClientHistory& history;
     const trace::NameTable& names;
 
+    bool is_ongoing() const { return is_ongoing_; }
     const TransactionFates& fates() const { return fates_; }
     /// What the final audit read, without markers and without aborted or open transactions.
     const std::vector<Reading>& audited(PartitionIndex partition) const {
@@ -138,7 +141,8 @@ public:
         return copies_[record.client][static_cast<std::size_t>(record.n - 1)];
     }
     bool readable(PartitionIndex partition) const {
-        return partition < history.audit().size() && history.audit()[partition].readable;
+        return partition < history.audit().size() &&
+               (is_ongoing_ || history.audit()[partition].readable);
     }
     std::string partition_name(PartitionIndex partition) const;
     /// Its position in the business order, if it has one.
@@ -186,8 +190,9 @@ private:
     void keep_visible(std::vector<std::vector<Reading>>& readings) const;
     void for_each_in(const std::vector<std::vector<Reading>>& readings, auto&& visit) const;
 
+    bool is_ongoing_;
     TransactionFates fates_;
-    std::vector<std::vector<Reading>> audited_;  ///< by partition; empty without transactions
+    std::vector<std::vector<Reading>> audited_;  ///< by partition; empty: the history has them
     std::vector<std::vector<Copies>> copies_;
     std::vector<std::vector<Reading>> let_go_;  ///< by partition
     std::vector<std::vector<Deletion>> deletions_;

@@ -16,8 +16,8 @@ void each_harm(const Moment& moment, trace::Partition partition, Harm::Kind kind
                const Visit& visit) {
     const trace::EventId now = moment.view.last_event();
     for (const Harm& harm : moment.harms) {
-        if (harm.since > now) break;
-        if (harm.kind == kind && harm.partition == partition && harm.holds_at(now)) visit(harm);
+        if (!harm.holds_at(now)) break;
+        if (harm.kind == kind && harm.partition == partition) visit(harm);
     }
 }
 

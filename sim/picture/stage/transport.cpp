@@ -19,7 +19,6 @@ std::vector<Button> leading_buttons(const Marks& pad, const Transport& transport
         .icon = transport.is_playing ? Icon::pause : Icon::play,
         .look = Button::Look::dark,
         .name = transport.is_playing ? pad.say("Stop the clock (Space)") : pad.say("Play (Space)")};
-    if (!transport.has_steps) return {play};
     return {{.id = "back",
              .icon = Icon::step_back,
              .name = pad.say("Step back (←)"),

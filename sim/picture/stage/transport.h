@@ -11,7 +11,6 @@ struct Transport {
 
     scene::TimelineState timeline;
     bool is_playing = false;
-    bool has_steps = true;  ///< false if other buttons on the screen are `back` and `forward`
     bool is_at_start = false;
     bool is_at_end = false;
     bool can_undo = false;

@@ -142,7 +142,7 @@ private:
         double free_from = 0;
         for (const Harm& harm : harms) {
             const double x = x_of(harm.time);
-            if (!harm.lasts() || !shows(harm.time, harm.time) || x < free_from) continue;
+            if (!shows(harm.time, harm.time) || x < free_from) continue;
             free_from = x + (radius * 2);
             scene::draw_harm_sign(
                 pad_.sketch, {x, row_.centre().y}, radius,

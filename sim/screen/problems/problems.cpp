@@ -168,8 +168,7 @@ std::vector<std::string> Problems::harmed_records() const {
     std::vector<std::string> records;
     for (const Harm& harm : recording_->harms()) {
         if (records.size() == count) break;
-        if (!harm.lasts() || harm.record.number.value == 0 || !belongs(harm, problem(), false))
-            continue;
+        if (harm.record.number.value == 0 || !belongs(harm, problem(), false)) continue;
         std::string name = to_string(harm.record, recording_->names());
         if (std::ranges::count(records, name) == 0) records.push_back(std::move(name));
     }
@@ -189,7 +188,7 @@ const Harm* Problems::shown_harm() const {
         if (const auto id = parse_record(name, recording_->names())) shown.push_back(*id);
     const Harm* first = nullptr;
     for (const Harm& harm : recording_->harms()) {
-        if (!harm.lasts() || !belongs(harm, problem(), !record_.empty())) continue;
+        if (!belongs(harm, problem(), !record_.empty())) continue;
         if (std::ranges::count(shown, harm.record) + std::ranges::count(shown, harm.origin) > 0)
             return &harm;
         if (first == nullptr) first = &harm;
@@ -203,8 +202,7 @@ trace::EventId Problems::event() const {
         if (!record_.empty()) return last;
         // Only then does the score have the number in the title.
         for (const Harm& other : recording_->harms())
-            if (other.lasts() && belongs(other, problem(), false))
-                last = std::max(last, other.since);
+            if (belongs(other, problem(), false)) last = std::max(last, other.since);
         return last;
     }
     if (problem().event != trace::no_event) return problem().event;

@@ -15,6 +15,7 @@ constexpr std::size_t checkpoint_moves = 1024;
 struct RecordCourse {
     trace::EventId sent = trace::no_event;
     trace::EventId done{0};  ///< for its last reader; `no_event`: one still waits
+    trace::EventId lost = trace::no_event;
     bool was_delivered = false;
     std::optional<Score> flaw = {};
 
@@ -39,20 +40,26 @@ struct RecordCourse {
             flaw = Score::failed;
     }
 
-    Score at(trace::EventId event, const std::vector<const Harm*>& losses) const {
-        if (std::ranges::any_of(losses, [&](const Harm* one) { return one->holds_at(event); }))
-            return Score::lost;
+    Score at(trace::EventId event) const {
+        if (lost <= event) return Score::lost;
         if (event < done) return Score::waiting;
         return flaw.value_or(was_delivered ? Score::processed : Score::skipped);
     }
 };
 
+trace::EventId last_event_of(const Recording& recording) {
+    TraceReader reader(recording.store());
+    return reader.size() == 0 ? trace::EventId{0} : reader.at(reader.size() - 1).id;
+}
+
 }  // namespace
 
-RunScores::RunScores(const Recording& recording) : recording_(recording) {
-    TraceReader reader(recording.store());
-    const trace::EventId last =
-        reader.size() == 0 ? trace::EventId{0} : reader.at(reader.size() - 1).id;
+RunScores::RunScores(const Recording& recording)
+    : RunScores(recording.records(), recording.report().account, last_event_of(recording)) {}
+
+RunScores::RunScores(const RecordList& records, const Account& account, trace::EventId last,
+                     const std::set<std::string>& ignored_readers)
+    : harms_(records.harms()) {
     std::map<trace::Name, std::vector<RecordCourse>> courses;  // by client and number
     const auto course_of = [&](RecordId record) -> RecordCourse& {
         std::vector<RecordCourse>& own = courses[record.client];
@@ -60,34 +67,32 @@ RunScores::RunScores(const Recording& recording) : recording_(recording) {
         if (own.size() <= number) own.resize(number + 1);
         return own[number];
     };
-    recording.records().select({}, [&](const RecordRow& row) {
-        if (row.origin.number.value > 0) course_of(row.origin).add(row, last);
+    records.select({}, [&](const RecordRow& row) {
+        if (row.origin.number.value > 0 && !ignored_readers.contains(account[row.entry].reader))
+            course_of(row.origin).add(row, last);
     });
-    std::map<RecordId, std::vector<const Harm*>> losses;
-    for (const Harm& harm : recording.harms()) {
+    for (const Harm& harm : harms_) {
         if (!harm.is_loss() || harm.origin.number.value < 0) continue;
-        losses[harm.origin].push_back(&harm);
-        course_of(harm.origin).sent = std::min(course_of(harm.origin).sent, harm.since);
+        RecordCourse& course = course_of(harm.origin);
+        course.lost = std::min(course.lost, harm.since);
+        course.sent = std::min(course.sent, harm.since);
     }
-    const std::vector<const Harm*> no_losses;
-    std::vector<trace::EventId> events;
-    for (const auto& [client, all] : courses)
-        for (std::int64_t number = 0; const RecordCourse& course : all) {
-            const auto found = losses.find({client, trace::RecordNumber{number++}});
-            const std::vector<const Harm*>& own = found == losses.end() ? no_losses : found->second;
-            events.assign({course.sent, course.done});
-            for (const Harm* harm : own) events.insert(events.end(), {harm->since, harm->until});
+    for (const auto& [client, all] : courses) {
+        std::vector<Score>& terms = last_terms_[client];
+        for (const RecordCourse& course : all) {
+            std::array events{course.sent, course.done, course.lost};
             std::ranges::sort(events);
-            for (Score now = Score::sent; const trace::EventId event : events)
-                if (const Score next = course.at(event, own);
+            Score& now = terms.emplace_back(Score::sent);
+            for (const trace::EventId event : events)
+                if (const Score next = course.at(event);
                     event >= course.sent && event != trace::no_event && next != now)
                     moves_.push_back({event, std::exchange(now, next), next});
         }
+    }
     std::ranges::stable_sort(moves_, {}, &Move::event);
-    Scores scores{.has_readers = std::ranges::any_of(
-                      recording.report().account, [](const AccountEntry& entry) {
-                          return entry.work != AccountEntry::Work::written;
-                      })};
+    Scores scores{.has_readers = std::ranges::any_of(account, [](const AccountEntry& entry) {
+                      return entry.work != AccountEntry::Work::written;
+                  })};
     for (std::size_t i = 0; i <= moves_.size(); ++i) {
         if (i % checkpoint_moves == 0) checkpoints_.push_back(scores);
         if (i < moves_.size()) apply(moves_[i], scores);
@@ -105,10 +110,19 @@ Scores RunScores::at(trace::EventId event) const {
         std::ranges::upper_bound(moves_, event, {}, &Move::event) - moves_.begin());
     Scores scores = checkpoints_[end / checkpoint_moves];
     for (std::size_t i = end - (end % checkpoint_moves); i < end; ++i) apply(moves_[i], scores);
-    const HarmCounts harm = count_harm(recording_.harms(), event);
+    const HarmCounts harm = count_harm(harms_, event);
     scores[Score::duplicated] = harm.duplicated;
     scores[Score::out_of_order] = harm.out_of_order;
     return scores;
+}
+
+std::optional<Score> RunScores::last_term_of(RecordId record) const {
+    const auto terms = last_terms_.find(record.client);
+    const auto number = static_cast<std::size_t>(record.number.value);
+    if (terms == last_terms_.end() || number >= terms->second.size() ||
+        terms->second[number] == Score::sent)
+        return std::nullopt;
+    return terms->second[number];
 }
 
 }  // namespace brokerscope::sim

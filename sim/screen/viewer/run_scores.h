@@ -1,9 +1,14 @@
 #pragma once
-// The scoreboard of a recording at any of its events, from its account.
+// The scoreboard of a run at any of its events, from its account.
 
 #include "sim/judge/view/records/scores.h"
 #include "sim/session/recording.h"
 
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -12,8 +17,13 @@ class RunScores {
 public:
     /// `recording` outlives it.
     explicit RunScores(const Recording& recording);
+    /// `records` outlives it, and its last event is `last`. Nobody waits for `ignored_readers`.
+    RunScores(const RecordList& records, const Account& account, trace::EventId last,
+              const std::set<std::string>& ignored_readers = {});
 
     Scores at(trace::EventId event) const;
+    /// The term of `Score::sent` that counts it in the end; nothing if it was never sent.
+    std::optional<Score> last_term_of(RecordId record) const;
 
 private:
     /// A record moves to another term. One that is sent now comes from `Score::sent`.
@@ -24,9 +34,10 @@ private:
 
     static void apply(const Move& move, Scores& scores);
 
-    const Recording& recording_;
+    std::span<const Harm> harms_;
     std::vector<Move> moves_;          // in the order of their events
     std::vector<Scores> checkpoints_;  // before every `checkpoint_moves` of them
+    std::map<trace::Name, std::vector<Score>> last_terms_;  // by client and number
 };
 
 }  // namespace brokerscope::sim

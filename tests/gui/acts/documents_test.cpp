@@ -39,7 +39,7 @@ protected:
 TEST_F(Documents, the_sandbox_keeps_its_names_score_and_tab_with_the_problems_open) {
     window.showSandbox();
     lines({"click button:break", "wait 30s", "click button:score:lost",
-           "expect Record #5 was acked", "click button:explain", "click button:trace",
+           "expect #5 was acknowledged", "click button:explain", "click button:trace",
            "expect 1 acknowledged record lost", "expect #5", "refuse met the scenario"});
     EXPECT_EQ(score("lost"), "1");
     EXPECT_TRUE(is_on(u"sandbox"_s));

@@ -53,12 +53,12 @@ TEST_F(SandboxWindow, a_typed_key_is_in_the_saved_scenario) {
 
 TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
     lines({"click button:break", "wait idle", "wait 30s", "click button:score:lost",
-           "click button:explain", "wait idle", "expect Record #5",
-           "expect before the record was replicated", "key Right", "expect stores producer-1/5",
+           "click button:explain", "wait idle", "expect #5 was acknowledged",
+           "expect before the record was replicated", "click button:step:0", "expect stores #5",
            "click button:trace", "wait idle", "expect was acknowledged, and then lost"});
     EXPECT_TRUE(workspace.followed().starts_with("producer-1/"));
     lines({"click button:sandbox", "key Escape"});
-    EXPECT_GT(model().run().harm().lost, 0) << "the sandbox is as it was left";
+    EXPECT_GT(model().account().scores()[sim::Score::lost], 0) << "the sandbox is as it was left";
 }
 
 TEST_F(SandboxWindow, a_typed_value_is_sent) {

@@ -35,8 +35,7 @@ HarmCounts count_harm(std::span<const Harm> harms, core::trace::EventId event) {
     HarmCounts counts;
     std::set<std::pair<const std::int64_t*, RecordId>> counted;
     for (const Harm& harm : harms) {
-        if (harm.since > event) break;
-        if (!harm.holds_at(event)) continue;
+        if (!harm.holds_at(event)) break;
         if (harm.kind == Harm::Kind::finding) {
             counts.findings[std::to_underlying(harm.check)] += harm.count;
             continue;

@@ -1,6 +1,5 @@
 #pragma once
-// Harm to one record, from the event on which it happened. A finished run has its harms in its
-// account (record_list.h), and a running sandbox in its ledger.
+// Harm to one record, from the event on which it happened. The account lists it (record_list.h).
 
 #include "core/base/time.h"
 #include "core/trace/field_types.h"
@@ -44,17 +43,12 @@ struct Harm {
     core::Offset other_offset{-1};
     /// The broker that wrote the record, or the consumer that had it.
     core::trace::Name node;
-    /// The leader that lacks it, or the consumer that processed it first.
-    core::trace::Name other_node;
     core::Instant time;
     core::trace::EventId since;
-    /// Harm can be undone: a leader with the record returns, or a duplicate is truncated.
-    core::trace::EventId until = core::trace::no_event;
     Check check = {};
     std::int64_t count = 1;
 
-    bool lasts() const { return until == core::trace::no_event; }
-    bool holds_at(core::trace::EventId event) const { return since <= event && event < until; }
+    bool holds_at(core::trace::EventId event) const { return since <= event; }
     bool is_loss() const { return kind == Kind::lost || kind == Kind::skipped; }
     bool is_duplicate() const {
         return kind == Kind::written_twice || kind == Kind::processed_twice;

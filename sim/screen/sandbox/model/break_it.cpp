@@ -36,10 +36,9 @@ std::optional<Breakage> reproduce(const Setup& setup, const scenario::Scenario& 
     }
     Playthrough run(Deployment(script).scenario_text(time_max));
     run.run_until(watch_end);
-    const auto harms = run.ledger().harms();
-    const auto harm = std::ranges::find_if(
-        harms, [&](const Harm& one) { return one.lasts() && (one.is_loss() || !as_loss); });
-    if (harm == harms.end() || run.firings().empty()) return std::nullopt;
+    const auto fits = [&](const Harm& one) { return one.is_loss() || !as_loss; };
+    if (std::ranges::none_of(run.account().harms(), fits) || run.firings().empty())
+        return std::nullopt;
     return Breakage{std::move(script), run.firings().front().time};
 }
 

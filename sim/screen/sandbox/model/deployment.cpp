@@ -184,11 +184,6 @@ bool Deployment::is_share_consumer(std::string_view node) const {
     return client != clients_.end() && share_groups_.contains(client->group);
 }
 
-bool Deployment::awaits_acks(std::string_view node) const {
-    const auto client = std::ranges::find(clients_, node, &DeclaredClient::node);
-    return client == clients_.end() || client->settings.acks != Acks::none;
-}
-
 bool Deployment::is_node(std::string_view node) const {
     if (const int number = number_of(node); node == broker_name(number))
         return number >= 1 && number <= brokers_;
@@ -333,13 +328,13 @@ void Deployment::carry_out(const Resize& resize) {
         retire_all(topic.producers);
         for (const Group& group : topic.groups) retire_all(group.consumers);
         add_fault("delete-topic: " + topic.name);
-        deleted_topics_.push_back(topic);
         topics_.erase(topics_.begin() + static_cast<std::ptrdiff_t>(resize.topic));
         return;
     }
     if (resize.of == Of::groups) {
         if (resize.grows) return add_group(topic, 1, {});
         retire_all(topic.groups[resize.group].consumers);
+        removed_groups_.insert(topic.groups[resize.group].name);
         int& bits = topic.settings.share_groups;
         bits = bits % (1 << resize.group) + (bits >> (resize.group + 1) << resize.group);
         topic.groups.erase(topic.groups.begin() + static_cast<std::ptrdiff_t>(resize.group));
@@ -362,7 +357,6 @@ void Deployment::carry_out(const Configure& change) {
     const Settings& after = topic.settings;
     if (needs_new_topic(before, after)) {
         add_fault("delete-topic: " + topic.name);
-        deleted_topics_.emplace_back(topic).settings = before;
         topic.name = versioned(topic.base_name, ++topic.version);
         create(topic);
         return redeploy(topic, true, true, creation_delay);

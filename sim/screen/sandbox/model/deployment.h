@@ -83,8 +83,8 @@ public:
     /// Including those that were removed, which have the highest numbers.
     int brokers_ever() const { return static_cast<int>(broker_starts_.size()); }
     const std::vector<Topic>& topics() const { return topics_; }
-    /// As they were when they were deleted.
-    const std::vector<Topic>& deleted_topics() const { return deleted_topics_; }
+    /// Those that the user has taken away from a topic.
+    const std::set<std::string>& removed_groups() const { return removed_groups_; }
     /// The same cluster for a fresh start.
     Setup setup() const;
     bool has_fault(std::string_view node) const { return lasting_.contains(node); }
@@ -96,8 +96,6 @@ public:
     /// A scenario file whose producers stop at `last_send`, and whose main phase lasts until `end`.
     std::string scenario_text(core::Instant end,
                               core::Instant last_send = core::Instant::never()) const;
-    /// False for a producer with acks=0.
-    bool awaits_acks(std::string_view node) const;
     bool is_share_consumer(std::string_view node) const;
 
 private:
@@ -140,7 +138,7 @@ private:
     std::vector<std::string> removals_;  ///< the faults that keep removed brokers down
     std::vector<Topic> topics_;
     std::vector<Topic> initial_topics_;
-    std::vector<Topic> deleted_topics_;
+    std::set<std::string> removed_groups_;
     std::set<std::string> share_groups_;
     std::vector<DeclaredClient> clients_;
     std::vector<std::string> faults_;

@@ -14,8 +14,22 @@ namespace {
 std::unique_ptr<Run> run_of(std::string_view text) {
     auto loaded = scenario::load(text, "the sandbox");
     ASSERT(loaded.has_value(), loaded ? "" : loaded.error().lines().front());
-    return std::make_unique<Run>(std::move(*loaded),
-                                 RunOptions{.record = false, .run_checks = false});
+    return std::make_unique<Run>(std::move(*loaded), RunOptions{.record = false});
+}
+
+/// Nothing in the first ten minutes of the default cluster, and 0.3 s after an hour.
+core::Duration lag_of(const LiveAccount& account) {
+    constexpr std::int64_t few_records = 600;
+    return core::microseconds(100) *
+           std::max<std::int64_t>(account.scores()[Score::sent] - few_records, 0);
+}
+
+/// Most events are the traffic of fetches and heartbeats, which changes the end of no record.
+bool is_routine(const trace::Event& event) {
+    return std::holds_alternative<trace::MessageSent>(event.payload) ||
+           std::holds_alternative<trace::MessageDelivered>(event.payload) ||
+           std::holds_alternative<trace::RequestParked>(event.payload) ||
+           std::holds_alternative<trace::HwAdvanced>(event.payload);
 }
 
 template <class What>
@@ -45,11 +59,11 @@ scenario::NodeRefs nodes_of(const What& what) {
 Playthrough::Playthrough(std::string_view text)
     : run_(run_of(text)),
       view_(run_->world().names()),
-      ledger_(run_->scenario()),
       writer_(run_->scenario(),
               [this](trace::Partition partition, const LogBatch& batch, core::Offset offset) {
-                  return ledger_.record_in(partition, batch, offset);
+                  return record_in(partition, batch, offset);
               }) {
+    index_.begin();
     run_->world().subscribe(*this);
 }
 
@@ -58,6 +72,8 @@ Playthrough::~Playthrough() { run_->world().unsubscribe(*this); }
 const scenario::Scenario& Playthrough::scenario() const { return run_->scenario(); }
 
 core::Instant Playthrough::now() const { return run_->now(); }
+
+std::uint64_t Playthrough::events() const { return run_->events(); }
 
 bool Playthrough::run_until(core::Instant time, std::uint64_t events) {
     constexpr core::Duration slice = core::milliseconds(250);
@@ -78,21 +94,69 @@ void Playthrough::add_fault(std::string_view entry) {
 }
 
 void Playthrough::on_event(const trace::Event& event) {
-    ledger_.apply(event, view_);
+    index_.on_event(event);
     writer_.apply(event, view_);
     view_.apply(event);
     note_fault(event);
-    note_send(event);
+    if (is_routine(event)) return;
+    if (!outdated_) outdated_ = event.time;
+    if (times_.empty() || times_.back().second != event.time)
+        times_.emplace_back(event.id, event.time);
 }
 
-void Playthrough::note_send(const trace::Event& event) {
-    if (firings_.empty()) return;
-    Firing& last = firings_.back();
-    if (last.time != event.time || last.action != "send" || last.record) return;
-    if (const auto* made = std::get_if<trace::RecordMade>(&event.payload))
-        last.record = RecordId{event.node, made->record};
-    if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload))
-        last.record = RecordId{event.node, sent->record};
+const LiveAccount& Playthrough::account(const std::set<std::string>& removed_groups) const {
+    if (account_ && removed_groups == removed_groups_ &&
+        (!outdated_ || (may_lag_ && now() - *outdated_ < lag_of(*account_))))
+        return *account_;
+    outdated_.reset();
+    removed_groups_ = removed_groups;
+    AccountSoFar so_far = account_so_far(*run_);
+    so_far.records.date_harms(view_.last_event(), [&](trace::EventId event) {
+        const auto next =
+            std::ranges::upper_bound(times_, event, {}, [](const auto& one) { return one.first; });
+        ASSERT(next != times_.begin(), "no harm comes before the first event");
+        return std::prev(next)->second;
+    });
+    return account_.emplace(std::move(so_far), view_.last_event(), run_->history().counts().acked,
+                            removed_groups);
+}
+
+std::vector<RecordId> Playthrough::sent_records() const {
+    std::map<trace::EventId, std::vector<RecordId>> by_event;
+    for (const ClientState& client : run_->history().clients())
+        for (std::int64_t number = 1; const RecordState& state : client.records) {
+            const RecordId record{client.name, trace::RecordNumber{number++}};
+            if (state.sent != trace::no_event) by_event[state.sent].push_back(record);
+        }
+    std::vector<RecordId> records;
+    std::ranges::copy(by_event | std::views::values | std::views::join,
+                      std::back_inserter(records));
+    return records;
+}
+
+bool Playthrough::is_acked(RecordId record) const {
+    const RecordSlot slot = run_->history().record_of(record.client, record.number.value);
+    return slot && run_->history().state(slot).acked != trace::no_event;
+}
+
+RecordContent Playthrough::content_of(RecordId record) const {
+    return run_->record_contents()(record);
+}
+
+std::optional<RecordId> Playthrough::record_in(trace::Partition partition, const LogBatch& batch,
+                                               core::Offset offset) const {
+    if (batch.control) return std::nullopt;
+    return index_.record_at(partition, batch.base, batch.content,
+                            static_cast<std::int32_t>(offset - batch.base));
+}
+
+scenario::RecordName Playthrough::name_of(RecordId record) const {
+    return {std::string(view_.names().text(record.client)), record.number.value};
+}
+
+RecordId Playthrough::id_of(const scenario::RecordName& record) const {
+    const trace::Name* client = view_.names().find(record.client);
+    return {client != nullptr ? *client : trace::Name{}, trace::RecordNumber{record.number}};
 }
 
 void Playthrough::note_fault(const trace::Event& event) {

@@ -1,10 +1,11 @@
 #pragma once
 // One run of a sandbox scenario, as far as it has been played. It stores no trace: only the present
-// state of the cluster, and an entry for each record.
+// state of the cluster, and what the account needs.
 
 #include "core/trace/event_sink.h"
+#include "sim/events/record_index.h"
 #include "sim/judge/view/history/history_writer.h"
-#include "sim/screen/sandbox/model/record_ledger.h"
+#include "sim/screen/sandbox/model/live_account.h"
 
 #include <cstdint>
 #include <memory>
@@ -13,10 +14,6 @@
 #include <string>
 #include <string_view>
 #include <vector>
-
-namespace brokerscope::sim {
-class Run;
-}
 
 namespace brokerscope::sim::sandbox {
 
@@ -30,7 +27,6 @@ struct Firing {
     trace::Kind kind = trace::Kind::request;
     std::int32_t number = 0;
     bool has_ended = false;
-    std::optional<RecordId> record = std::nullopt;  ///< of a `send`, if it was sent immediately
 };
 
 class Playthrough final : private trace::EventSink {
@@ -52,15 +48,26 @@ public:
 
     core::Instant now() const;
     const ClusterView& view() const { return view_; }
-    const RecordLedger& ledger() const { return ledger_; }
+    std::uint64_t events() const;
     const History& history() const { return writer_.history(); }
     const scenario::Scenario& scenario() const;
     std::span<const scenario::Fault> added_faults() const { return added_; }
     std::span<const Firing> firings() const { return firings_; }
-    LiveAccount account(const Deployment& deployment) const {
-        return ledger_.account(view_, deployment);
-    }
-    HarmCounts harm() const { return count_harm(ledger_.harms(), view_.last_event()); }
+
+    /// Valid until the run continues, or until it is asked for with other groups.
+    const LiveAccount& account(const std::set<std::string>& removed_groups = {}) const;
+    /// Making the account takes time for every record. While this is set, that of a long run is
+    /// kept for a while, so that a second of play costs the same however many came before it.
+    void let_account_lag(bool may_lag) { may_lag_ = may_lag; }
+    /// In the order in which they were sent.
+    std::vector<RecordId> sent_records() const;
+    bool is_acked(RecordId record) const;
+    RecordContent content_of(RecordId record) const;
+    std::optional<RecordId> record_in(trace::Partition partition, const LogBatch& batch,
+                                      core::Offset offset) const;
+    /// Another run of the same script may give a record another ID, but not another name.
+    scenario::RecordName name_of(RecordId record) const;
+    RecordId id_of(const scenario::RecordName& record) const;
 
     /// Null: it has never started.
     const NodeView* node(std::string_view name) const;
@@ -70,15 +77,20 @@ public:
 
 private:
     void on_event(const trace::Event& event) override;
-    void note_send(const trace::Event& event);
     void note_fault(const trace::Event& event);
 
     std::unique_ptr<Run> run_;
     ClusterView view_;
-    RecordLedger ledger_;
+    RecordIndex index_;
     HistoryWriter writer_;
     std::vector<Firing> firings_;
     std::vector<scenario::Fault> added_;
+    /// The first event of each instant at which the account may have changed.
+    std::vector<std::pair<trace::EventId, core::Instant>> times_;
+    bool may_lag_ = false;
+    mutable std::optional<LiveAccount> account_;
+    mutable std::set<std::string> removed_groups_;   // that `account_` was made for
+    mutable std::optional<core::Instant> outdated_;  // since when it is
 };
 
 }  // namespace brokerscope::sim::sandbox

@@ -1,6 +1,5 @@
 #include "sim/screen/sandbox/model/remedy.h"
 
-#include "sim/explain/remedy/remedies.h"
 #include "sim/screen/sandbox/model/deployment.h"
 
 #include <algorithm>
@@ -9,16 +8,23 @@ namespace brokerscope::sim::sandbox {
 
 namespace {
 
-/// Applies a row of the table of remedies to the settings that the sandbox has controls for.
-Settings remedied(Settings settings, Remedy remedy) {
-    constexpr std::string_view ids[] = {"acks-all", "idempotence", "commit-after"};
-    for (const cause::Edit& edit : cause::remedy(ids[static_cast<std::size_t>(remedy)]).edits) {
-        if (edit.key == "acks" && edit.value == "all") settings.acks = Acks::all;
-        if (edit.key == "enable.idempotence") settings.idempotence = edit.value == "true";
-        if (edit.key == "process.commit" && edit.value == "after")
-            settings.commit = CommitMode::after;
+/// False if no control has this value. The sandbox sets it for every topic and client.
+bool apply(std::string setting, Settings& settings) {
+    std::erase(setting, '"');
+    if (setting.ends_with(".acks=all")) {
+        settings.acks = Acks::all;
+    } else if (setting.ends_with(".enable.idempotence=true")) {
+        settings.acks = Acks::all;
+        settings.idempotence = true;
+    } else if (setting.ends_with(".process.commit=after") ||
+               setting.ends_with(".enable.auto.commit=false")) {
+        settings.commit = CommitMode::after;
+    } else if (setting.ends_with(".min.insync.replicas=2") && settings.replication_factor >= 2) {
+        settings.min_insync_replicas = std::max(settings.min_insync_replicas, 2);
+    } else {
+        return false;
     }
-    return settings;
+    return true;
 }
 
 /// The node of this deployment that has the role of `node` in another: it may have restarted less.
@@ -38,45 +44,27 @@ std::string same_client(const Deployment& deployment, const std::string& node) {
 
 }  // namespace
 
-std::optional<Remedy> remedy_for(const Harm& harm, const Script& script) {
-    std::optional<Remedy> remedy;
-    if (harm.kind == Harm::Kind::lost) remedy = Remedy::acks_all;
-    if (harm.kind == Harm::Kind::skipped && harm.other_offset.value < 0)
-        remedy = Remedy::commit_after;
-    if (harm.kind == Harm::Kind::written_twice || harm.kind == Harm::Kind::written_late)
-        remedy = Remedy::idempotence;
-    if (!remedy) return std::nullopt;
-    const auto lacks = [&](const Settings& one) { return remedied(one, *remedy) != one; };
-    const bool is_lacking =
-        std::ranges::any_of(script.start.topics, lacks, &TopicSetup::settings) ||
-        std::ranges::any_of(script.steps, [&](const Step& step) {
-            const auto* resize = std::get_if<Resize>(&step.command);
-            if (resize != nullptr && resize->of == Resize::Of::topics)
-                return lacks(resize->settings);
-            const auto* change = std::get_if<Configure>(&step.command);
-            return change != nullptr && lacks(change->settings);
-        });
-    return is_lacking ? remedy : std::nullopt;
-}
-
-const Harm* first_with_remedy(std::span<const Harm> harms, const Script& script) {
-    const auto found = std::ranges::find_if(
-        harms, [&](const Harm& one) { return one.lasts() && remedy_for(one, script); });
-    return found != harms.end() ? &*found : nullptr;
-}
-
-Script with_remedy(Script script, Remedy remedy) {
-    for (TopicSetup& topic : script.start.topics) topic.settings = remedied(topic.settings, remedy);
+std::optional<Script> with_fix(Script script, std::span<const std::string> settings) {
+    bool has_controls = true;
+    bool has_changed = false;
+    const auto fix = [&](Settings& own) {
+        const Settings before = own;
+        for (const std::string& setting : settings) has_controls &= apply(setting, own);
+        has_changed |= own != before;
+    };
+    for (TopicSetup& topic : script.start.topics) fix(topic.settings);
     std::vector<Step> steps = std::exchange(script.steps, {});
     Deployment deployment(script);
     for (Step& step : steps) {
+        if (auto* change = std::get_if<Configure>(&step.command)) fix(change->settings);
+        if (auto* resize = std::get_if<Resize>(&step.command);
+            resize != nullptr && resize->of == Resize::Of::topics && resize->grows)
+            fix(resize->settings);
         std::visit(
             [&](auto& command) {
-                if constexpr (requires { command.settings; })
-                    command.settings = remedied(command.settings, remedy);
-                else if constexpr (requires { command.node; })
+                if constexpr (requires { command.node; })
                     command.node = same_client(deployment, command.node);
-                else
+                else if constexpr (requires { command.producer; })
                     command.producer = same_client(deployment, command.producer);
             },
             step.command);
@@ -84,27 +72,7 @@ Script with_remedy(Script script, Remedy remedy) {
         deployment.apply(step);
         script.steps.push_back(std::move(step));
     }
-    return script;
-}
-
-RemedyTest::RemedyTest(const Script& script, const Harm& harm, Remedy remedy)
-    : harm_(harm),
-      remedy_(remedy),
-      run_(std::make_unique<Playthrough>(
-          Deployment(with_remedy(script, remedy)).scenario_text(time_max))) {}
-
-bool RemedyTest::is_about(const Harm& harm, Remedy remedy) const {
-    return remedy == remedy_ && harm.kind == harm_.kind && harm.time == harm_.time;
-}
-
-void RemedyTest::advance(std::uint64_t events) {
-    // A remedy shifts the timing, so the same harm may come a little earlier or later.
-    constexpr core::Duration leeway = core::seconds(5);
-    if (is_done() || !run_->run_until(harm_.time + leeway, events)) return;
-    has_passed_ = std::ranges::none_of(run_->ledger().harms(), [&](const Harm& one) {
-        return one.lasts() && one.kind == harm_.kind && one.time + leeway >= harm_.time;
-    });
-    run_.reset();
+    return has_controls && has_changed ? std::optional(std::move(script)) : std::nullopt;
 }
 
 }  // namespace brokerscope::sim::sandbox

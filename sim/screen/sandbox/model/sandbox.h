@@ -33,6 +33,10 @@ public:
     const Deployment& deployment() const { return deployment_; }
     /// While it is catching up, the run from before.
     const Playthrough& run() const { return *run_; }
+    /// Of that run. Valid until it continues.
+    const LiveAccount& account() const { return run_->account(deployment_.removed_groups()); }
+    /// See `Playthrough::let_account_lag`.
+    void let_account_lag(bool may_lag) { run_->let_account_lag(may_lag); }
 
     /// Lets virtual time pass, or continues a replay. Call it for every frame.
     void advance(core::Duration time);

@@ -12,13 +12,7 @@ namespace brokerscope::sim::sandbox {
 
 /// For the subject of the view state.
 std::optional<Callout> callout_of(const Pad& pad);
-/// For the record or the harm that is shown, also during its walkthrough.
-std::optional<Callout> record_callout(const Pad& pad);
 /// For the first blockage on the board, or else for a rebalance. It lasts as long as its cause.
 std::optional<Callout> blockage_callout(const Pad& pad);
-
-/// Gives it its pages. `summary` is what the callout said about the record.
-void fill(Walkthrough& walk, const RecordStory& story, Callout summary, const Marks& pad);
-Callout page_of(const Walkthrough& walk, const Marks& pad);
 
 }  // namespace brokerscope::sim::sandbox

@@ -1,6 +1,5 @@
 // What the callout says. See callout.h.
 
-#include "core/base/hash.h"
 #include "sim/picture/stage/blockage.h"
 #include "sim/picture/stage/rebalance.h"
 #include "sim/screen/sandbox/screen/callout.h"
@@ -13,68 +12,6 @@ namespace brokerscope::sim::sandbox {
 
 namespace {
 
-Callout loss(const Pad& pad, const Harm& harm, const std::string& record) {
-    if (harm.offset.value < 0)
-        return {pad.say("Record {} counted as sent, but no broker wrote it.", record),
-                pad.say("With acks=0 the producer gets no response, so it never retries.")};
-    const std::string headline =
-        pad.sandbox.deployment().awaits_acks(pad.source.text(harm.record.client))
-            ? pad.say("Record {} was acked by {}, and is lost.", record, pad.node(harm.node))
-            : pad.say("Record {} counted as sent, and is lost.", record);
-    if (harm.node == harm.other_node)
-        return {headline, pad.say("It was only in the page cache, which a power loss erases.")};
-    return {headline, pad.say("{} became the leader of {} without having it.",
-                              pad.node(harm.other_node), pad.source.text(harm.partition))};
-}
-
-Callout describe(const Pad& pad, const Harm& harm) {
-    const std::string record = pad.label(harm.record);
-    const std::string node = pad.node(harm.node);
-    const std::string other = pad.label(harm.other);
-    switch (harm.kind) {
-        case Harm::Kind::lost: return loss(pad, harm, record);
-        case Harm::Kind::skipped:
-            if (harm.other_offset.value >= 0)
-                return {pad.say("Record {} will never be processed.", record),
-                        pad.say("It took offset {} from a lost record, and {} was already past it.",
-                                harm.offset.value, node)};
-            return {pad.say("Record {} will never be processed.", record),
-                    pad.say("{} committed past offset {} and stopped before processing it.", node,
-                            harm.offset.value)};
-        case Harm::Kind::written_twice:
-            return {pad.say("Record {} is in the log twice, at offsets {} and {}.", record,
-                            harm.other_offset.value, harm.offset.value),
-                    pad.say("The producer retried a write that had succeeded, and the leader could "
-                            "not tell.")};
-        case Harm::Kind::processed_twice:
-            return {
-                pad.say("Record {} was processed twice.", record),
-                pad.run.ledger().record(harm.record)->copies > 1
-                    ? pad.say("It is in the log twice, and {} cannot tell the copies apart.", node)
-                    : pad.say(
-                          "The work of {} was not committed, so {} resumed from an earlier offset.",
-                          pad.node(harm.other_node), node)};
-        case Harm::Kind::written_late:
-            return {
-                pad.say("Record {} is in the log after {}, which was sent later.", record, other),
-                pad.say("A later request overtook its retry.")};
-        case Harm::Kind::processed_late:
-            return {pad.say("Record {} was processed after {}, a later record with the same key.",
-                            record, other),
-                    pad.run.ledger().record(harm.other)->partition != harm.partition
-                        ? pad.say("The key has moved to another partition.")
-                        : pad.say("Consumers follow the order of the log.")};
-        default: break;  // a ledger has no others
-    }
-    return {};
-}
-
-void offer_remedy(const Pad& pad, Callout& callout) {
-    if (const auto remedy = pad.state.tested_remedy)
-        callout.buttons.push_back(
-            {"remedy", pad.say("Rewind, try {}", pad.remedy(*remedy)), Icon::restart});
-}
-
 /// Bars do not show the record that the callout names.
 void offer_zoom(const Pad& pad, Callout& callout) {
     if (pad.has_bars && !pad.zoom) callout.buttons.push_back({"zoom-in", pad.say("Zoom in")});
@@ -85,86 +22,87 @@ void offer_restart(const Pad& pad, const std::string& node, Callout& callout) {
         callout.buttons.push_back({"restart:" + node, pad.say("Restart {}", node), Icon::restart});
 }
 
-/// A share group has neither committed offsets nor an order. Empty: the usual cause applies.
-std::string cause_in_share_group(const Pad& pad, const Harm& harm) {
-    if (!pad.sandbox.deployment().is_share_consumer(pad.source.text(harm.node))) return {};
-    if (harm.kind == Harm::Kind::processed_late)
-        return pad.say("A share group does not keep the order of a key.");
-    if (harm.kind == Harm::Kind::skipped && harm.other_offset.value < 0)
-        return pad.say("It reached the delivery limit, and was archived.");
-    if (harm.kind == Harm::Kind::processed_twice &&
-        pad.run.ledger().record(harm.record)->copies <= 1)
-        return pad.say("A lock ended before its acknowledgment was stored.");
-    return {};
-}
-
-Callout about_harm(const Pad& pad, const Harm& harm) {
-    Callout callout = describe(pad, harm);
-    if (std::string cause = cause_in_share_group(pad, harm); !cause.empty())
-        callout.detail = std::move(cause);
-    offer_zoom(pad, callout);
-    offer_remedy(pad, callout);
-    callout.buttons.push_back({"explain", pad.say("Explain")});
-    return callout;
-}
-
-/// The trace has only the hash of a key. Empty: the record has none.
-std::string key_of(const Pad& pad, const RecordLedger::Record& record) {
-    for (int user = first_user; user < first_user + users; ++user)
-        if (std::string key = fmt::format("user-{}", user); core::hash64(key) == record.key)
-            return key;
-    for (const Step& step : pad.sandbox.script().steps)
-        if (const auto* send = std::get_if<Send>(&step.command);
-            send != nullptr && core::hash64(send->key) == record.key)
-            return send->key;
-    return {};
-}
-
-/// The value that the user chose for a record; empty: none. Sends fire in the script's order.
-std::string_view value_of(const Pad& pad, RecordId record) {
-    const auto firings = pad.run.firings();
-    const auto own = std::ranges::find(firings, std::optional(record), &Firing::record);
-    if (own == firings.end()) return {};
-    auto earlier = std::ranges::count(firings.begin(), own, "send", &Firing::action);
-    for (const Step& step : pad.sandbox.script().steps) {
-        const auto* send = std::get_if<Send>(&step.command);
-        if (send == nullptr) continue;
-        if (earlier-- == 0) return send->value;
-    }
-    return {};
-}
-
-std::string whereabouts(const Pad& pad, const RecordLedger::Record& record, RecordClass of) {
-    if (of == RecordClass::failed)
-        return pad.say("Its send failed, and the producer reported that to its application.");
-    if (of == RecordClass::dropped)
-        return pad.say("It had no ack when its producer's process ended, and the buffer is gone.");
-    if (of == RecordClass::removed)
-        return pad.say("Its topic was deleted before it was processed.");
-    const std::string place = record.copies > 0
+std::string whereabouts(const Pad& pad, RecordId id) {
+    const std::optional<Score> term = pad.account.term_of(id);
+    const LiveAccount::Record record = pad.account.record(id);
+    if (!term) return pad.say("It has not been sent yet.");
+    if (term == Score::failed)
+        return record.is_forgotten
+                   ? pad.say(
+                         "It had no ack when its producer's process ended, and the buffer is gone.")
+                   : pad.say("Its send failed, and the producer reported that to its application.");
+    if (term == Score::removed) return pad.say("Its topic was deleted before it was processed.");
+    const std::string place = record.offset.value >= 0
                                   ? pad.say("It is at offset {} of {}.", record.offset.value,
-                                            pad.source.text(record.partition))
+                                            fmt::format("{}/{}", record.topic, record.partition))
                                   : pad.say("It is not in the leader's log.");
-    const std::string ack = record.is_acked     ? pad.say("It was acked")
-                            : record.has_failed ? pad.say("Its send failed")
-                                                : pad.say("It has no ack yet");
+    const std::string ack =
+        pad.run.is_acked(id) ? pad.say("It was acked") : pad.say("It has no ack");
     if (!record.is_processed) return pad.say("{} {}, and it has not been processed.", place, ack);
-    return of == RecordClass::waiting
+    return term == Score::waiting
                ? pad.say("{} {}, and not every group has processed it.", place, ack)
                : pad.say("{} {}, and it has been processed.", place, ack);
 }
 
-Callout about_record(const Pad& pad, std::size_t place) {
-    const RecordLedger::Record& record = pad.run.ledger().records()[place];
-    Callout callout{pad.say("Record {} is number {} of {}.", pad.label(record.id),
-                            record.id.number.value, pad.node(record.id.client)),
-                    whereabouts(pad, record, pad.account.classes[place])};
-    if (const std::string key = key_of(pad, record); !key.empty())
-        callout.headline += pad.say(" Its key is “{}”.", key);
-    if (const std::string_view value = value_of(pad, record.id); !value.empty())
-        callout.headline += pad.say(" Its value is “{}”.", value);
-    if (record.copies > 0) offer_zoom(pad, callout);
-    callout.buttons.push_back({"explain", pad.say("Follow")});
+/// Only the user's own values say anything. The others are numbers.
+bool is_typed(const Script& script, const std::string& value) {
+    return std::ranges::any_of(script.steps, [&](const Step& step) {
+        const auto* send = std::get_if<Send>(&step.command);
+        return send != nullptr && send->value == value;
+    });
+}
+
+Callout about_record(const Pad& pad, const ShownRecord& shown) {
+    const RecordId id = pad.run.id_of(shown.name);
+    Callout callout{pad.say("Record {} is number {} of {}.", pad.label(id), shown.name.number,
+                            shown.name.client),
+                    whereabouts(pad, id)};
+    const RecordContent content = pad.run.content_of(id);
+    if (content.key) callout.headline += pad.say(" Its key is “{}”.", *content.key);
+    if (content.value && is_typed(pad.sandbox.script(), *content.value))
+        callout.headline += pad.say(" Its value is “{}”.", *content.value);
+    return callout;
+}
+
+/// Until the answer is there, it says only what the score does.
+Callout about_harm(const Pad& pad, const ShownRecord& shown, Harm::Kind kind) {
+    if (shown.answer && !shown.answer->headline.empty())
+        return {shown.answer->headline, shown.answer->cause};
+    const Score score = score_of(kind);
+    return {pad.say(score == Score::lost         ? msg("Record {} is lost.")
+                    : score == Score::duplicated ? msg("Record {} is duplicated.")
+                                                 : msg("Record {} is out of order."),
+                    pad.label(pad.run.id_of(shown.name))),
+            shown.is_explained ? "" : pad.say("Explain reruns your actions to find out why.")};
+}
+
+void add_steps_and_fix(const Pad& pad, const Diagnosis& answer, Callout& callout) {
+    for (const PlainAnswer::Step& step : answer.steps)
+        callout.steps.push_back(
+            {.id = fmt::format("step:{}", callout.steps.size()),
+             .text = pad.say("{:.2f} s: {}", static_cast<double>(step.time.ns) / 1e9, step.text),
+             .look = step.time == pad.sandbox.now() ? Button::Look::chosen : Button::Look::plain});
+    callout.fix = answer.advice;
+    if (!answer.result.empty()) callout.fix += pad.say(" {}", answer.result);
+}
+
+/// Nothing while a replay has not reached the record or its harm.
+std::optional<Callout> about_shown(const Pad& pad, const ShownRecord& shown) {
+    if (!shown.opened && (shown.harm ? pad.shown_harm() == nullptr
+                                     : !pad.account.term_of(pad.run.id_of(shown.name))))
+        return std::nullopt;
+    Callout callout = shown.harm ? about_harm(pad, shown, *shown.harm) : about_record(pad, shown);
+    if (pad.state.is_waiting()) callout.detail = pad.say("Rerunning to find the cause…");
+    offer_zoom(pad, callout);
+    if (shown.answer && shown.answer->fix && shown.can_try_fix)
+        callout.buttons.push_back(
+            {"remedy", pad.say("Rewind, try {}", shown.answer->fix->name), Icon::restart});
+    if (!shown.opened) {
+        callout.buttons.push_back({"explain", shown.harm ? pad.say("Explain") : pad.say("Follow")});
+        return callout;
+    }
+    if (shown.answer) add_steps_and_fix(pad, *shown.answer, callout);
+    callout.buttons.push_back({"trace", pad.say("All problems")});
     return callout;
 }
 
@@ -176,41 +114,30 @@ Callout about_node(const Pad& pad, const std::string& node) {
     return callout;
 }
 
-/// What a remedy has made worse; empty: nothing.
+/// What a fix has made worse; empty: nothing.
 std::string costs_of(const Pad& pad, const Scores& without) {
     std::vector<std::string> costs;
     for (const Score score : {Score::lost, Score::failed, Score::duplicated, Score::out_of_order})
-        if (pad.account.scores[score] > without[score])
-            costs.push_back(pad.say("{} {} instead of {}", pad.account.scores[score],
+        if (pad.account.scores()[score] > without[score])
+            costs.push_back(pad.say("{} {} instead of {}", pad.account.scores()[score],
                                     stage::title_of(score).in(pad.language), without[score]));
     return fmt::format("{}", fmt::join(costs, pad.say(msg("between clauses", ", "))));
 }
 
 Callout about_retrial(const Pad& pad, const Retrial& trial) {
-    const std::string remedy = pad.remedy(trial.remedy);
     if (pad.sandbox.now() < trial.until || !trial.without)
-        return {pad.say("Trying again with {}.", remedy),
+        return {pad.say("Trying again with {}.", trial.fix),
                 pad.sandbox.script().found.empty()
                     ? pad.say("The same faults strike at the same times.")
                     : pad.say("The same faults strike at the same steps, which may come later.")};
-    const Scores& with = pad.account.scores;
-    const Scores& without = *trial.without;
-    Callout callout{trial.remedy != Remedy::idempotence
-                        ? pad.say("With {}: {} lost, instead of {}.", remedy, with[Score::lost],
-                                  without[Score::lost])
-                        : pad.say("With {}: {} duplicated or out of order, instead of {}.", remedy,
-                                  with[Score::duplicated] + with[Score::out_of_order],
-                                  without[Score::duplicated] + without[Score::out_of_order]),
-                    pad.say("One run proves little. “Break it for me” tries many.")};
-    if (const std::string costs = costs_of(pad, without); !costs.empty())
+    Callout callout{
+        pad.say("With {}: {} {}, instead of {}.", trial.fix, pad.account.scores()[trial.score],
+                stage::title_of(trial.score).in(pad.language), (*trial.without)[trial.score]),
+        pad.say("One run proves little. “Break it for me” tries many.")};
+    if (const std::string costs = costs_of(pad, *trial.without); !costs.empty())
         callout.detail = pad.say("The cost: {}.", costs);
-    offer_remedy(pad, callout);
-    return callout;
-}
-
-Callout about_walkthrough(const Pad& pad, const Walkthrough& walk) {
-    Callout callout = page_of(walk, pad);
-    if (walk.page + 1 == walk.pages.size()) offer_remedy(pad, callout);
+    if (!pad.account.harms().empty())
+        callout.buttons.push_back({"next-problem", pad.say("Next problem")});
     return callout;
 }
 
@@ -223,17 +150,9 @@ Callout about_blockage(const Pad& pad, const stage::Blockage& blockage, const st
 
 }  // namespace
 
-std::optional<Callout> record_callout(const Pad& pad) {
-    if (const Harm* harm = pad.shown_harm()) return about_harm(pad, *harm);
-    const auto place = pad.state.shown_record();
-    if (!place || *place >= pad.run.ledger().records().size()) return std::nullopt;
-    return about_record(pad, *place);
-}
-
 std::optional<Callout> callout_of(const Pad& pad) {
     const Subject& subject = pad.state.subject;
-    if (const auto* walk = std::get_if<Walkthrough>(&subject)) return about_walkthrough(pad, *walk);
-    if (auto callout = record_callout(pad)) return callout;
+    if (const ShownRecord* shown = pad.state.shown_record()) return about_shown(pad, *shown);
     if (const auto* shown = std::get_if<ShownNode>(&subject)) return about_node(pad, shown->node);
     if (const auto* trial = std::get_if<Retrial>(&subject)) return about_retrial(pad, *trial);
     if (const auto* search = std::get_if<Searching>(&subject))

@@ -40,6 +40,9 @@ struct Callout {
     std::string headline;
     std::string detail;
     std::vector<Button> buttons = {};
+    // Only a whole answer has these.
+    std::vector<Button> steps = {};
+    std::string fix = {};
 };
 
 struct Choice {
@@ -63,7 +66,7 @@ double wrap_settings(Marks& pad, Rect area, const std::vector<Setting>& settings
 
 Button close_button(const Marks& pad);
 void draw_callout(Marks& pad, Rect area, const Callout& callout);
-/// A callout with room for several lines, in place of the settings.
+/// A callout with its steps and its fix, in place of the settings.
 void draw_explanation(Marks& pad, Rect area, const Callout& callout);
 double stack_callout(Marks& pad, Rect area, const Callout& callout);
 

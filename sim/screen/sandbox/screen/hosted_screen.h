@@ -3,7 +3,7 @@
 
 #include "sim/picture/scene/drawing/draw_list.h"
 #include "sim/picture/scene/drawing/theme.h"
-#include "sim/screen/sandbox/model/record_story.h"
+#include "sim/screen/sandbox/model/inquiry.h"
 
 #include <optional>
 
@@ -16,7 +16,6 @@ enum class Request : std::uint8_t {
     ask_for_key,    ///< then `set_key`
     search,         ///< `break_it`, with `show_search` and `end_search`
     stop_work,      ///< on a search or an explanation
-    explain,        ///< `story_of` the `focus()`, with `show_story`
     list_problems,  ///< open the run as a document, on the problem of the `focus()`
     ask_for_value,  ///< then `set_value`
     choose,         ///< show the `menu()`, and press the entity of the chosen entry

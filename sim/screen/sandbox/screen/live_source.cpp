@@ -4,16 +4,19 @@
 
 namespace brokerscope::sim::sandbox {
 
-const Harm* shown_harm(const ViewState& state, const RecordLedger& ledger) {
-    const auto place = state.shown_harm();
-    const auto harms = ledger.harms();
-    return place && *place < harms.size() && harms[*place].lasts() ? &harms[*place] : nullptr;
+const Harm* shown_harm(const ViewState& state, const Sandbox& sandbox) {
+    const ShownRecord* shown = state.shown_record();
+    if (shown == nullptr || !shown->harm) return nullptr;
+    const RecordId record = sandbox.run().id_of(shown->name);
+    for (const Harm& harm : sandbox.account().harms())
+        if (harm.record == record && harm.kind == shown->harm) return &harm;
+    return nullptr;
 }
 
 LiveSource::LiveSource(const Sandbox& sandbox, const ViewState& state, std::string_view tongue)
     : Source(sandbox.run().scenario(), sandbox.run().view(), sandbox.run().history(), tongue),
       topic(sandbox.deployment().topics()[shown_topic(sandbox.deployment(), state)]),
-      account(sandbox.run().account(sandbox.deployment())),
+      account(sandbox.account()),
       sandbox_(sandbox),
       run_(sandbox.run()),
       state_(state),
@@ -23,8 +26,7 @@ LiveSource::LiveSource(const Sandbox& sandbox, const ViewState& state, std::stri
     time = run_.now();
     linger = core::seconds(2);
     edits = run_.added_faults();
-    for (const Harm& harm : run_.ledger().harms())
-        if (harm.lasts()) harms.push_back(&harm);
+    for (const Harm& harm : account.harms()) harms.push_back(&harm);
     cast_nodes();
     emphasize();
     layers = {replicas, buffers, causes, leaders};
@@ -79,22 +81,22 @@ void LiveSource::emphasize() {
     emphasis.shows_risk = !state_.is_playing || state_.tool;
     if (const auto* shown = std::get_if<ShownNode>(&state_.subject))
         emphasis.ringed.insert("node:" + shown->node);
-    const auto records = run_.ledger().records();
-    if (const Harm* harm = shown_harm(state_, run_.ledger())) {
-        emphasis.records.insert(harm->record);
+    const ShownRecord* shown = state_.shown_record();
+    if (shown == nullptr) return;
+    const RecordId id = run_.id_of(shown->name);
+    emphasis.records.insert(id);
+    if (const Harm* harm = shown_harm(state_, sandbox_)) {
         if (harm->is_in_log() && !harm->is_loss())
             emphasis.offsets = {{harm->partition, harm->other_offset},
                                 {harm->partition, harm->offset}};
-    } else if (const auto place = state_.shown_record(); place && *place < records.size()) {
-        emphasis.records.insert(records[*place].id);
-        if (records[*place].copies > 0)
-            emphasis.offsets.emplace(records[*place].partition, records[*place].offset);
+    } else if (const LiveAccount::Record record = account.record(id); record.offset.value >= 0) {
+        emphasis.offsets.emplace(trace::Partition{name(record.topic), record.partition},
+                                 record.offset);
     }
 }
 
 bool LiveSource::counts_as_failed(RecordId record) const {
-    const auto place = run_.ledger().place_of(record);
-    return place && account.counts_as(*place, Score::failed);
+    return account.term_of(record) == Score::failed;
 }
 
 /// A node with a single cut link may still serve.
@@ -124,12 +126,12 @@ std::string LiveSource::description(std::string_view id) const {
 
 std::string LiveSource::card_entity(RecordId record, const std::string& /*usual*/,
                                     const std::string& place) const {
-    return fmt::format("record:{}@{}", run_.ledger().place_of(record).value_or(0), place);
+    return fmt::format("record:{}@{}", scenario::to_string(run_.name_of(record)), place);
 }
 
 bool LiveSource::is_ringed(RecordId record, bool is_harmed) const {
     return emphasis.records.contains(record) &&
-           (is_harmed || shown_harm(state_, run_.ledger()) == nullptr);
+           (is_harmed || shown_harm(state_, sandbox_) == nullptr);
 }
 
 bool LiveSource::is_target(std::string_view id) const {

@@ -13,7 +13,7 @@ public:
 
     std::optional<RecordId> record_in(trace::Partition partition, const LogBatch& batch,
                                       core::Offset offset) const override {
-        return run_.ledger().record_in(partition, batch, offset);
+        return run_.record_in(partition, batch, offset);
     }
     bool counts_as_failed(RecordId record) const override;
     bool is_isolated(std::string_view id) const override;
@@ -35,7 +35,7 @@ public:
     bool is_target(std::string_view id) const override;
 
     const Topic& topic;  ///< the one on the stage
-    const LiveAccount account;
+    const LiveAccount& account;
 
 private:
     void cast_nodes();
@@ -47,7 +47,7 @@ private:
     Words words_;
 };
 
-/// Null: none is shown.
-const Harm* shown_harm(const ViewState& state, const RecordLedger& ledger);
+/// Null: none is shown, or it has not happened yet.
+const Harm* shown_harm(const ViewState& state, const Sandbox& sandbox);
 
 }  // namespace brokerscope::sim::sandbox

@@ -22,7 +22,7 @@ struct Pad : Words, stage::Marks {
     using Words::say;
 
     /// Null: none is shown.
-    const Harm* shown_harm() const { return sandbox::shown_harm(state, run.ledger()); }
+    const Harm* shown_harm() const { return sandbox::shown_harm(state, sandbox); }
 
     const LiveSource source;
     const Sandbox& sandbox;

@@ -114,7 +114,8 @@ void draw_settings(Pad& pad, Rect area) {
     draw_settings_row(pad, {row.x, row.y, row.width + (has_own_row ? tools : -acked), row.height},
                       further_settings(pad));
     if (has_own_row) row.y -= settings_row_height;
-    draw_score(pad, {row.right() - acked, row.y, acked - 20, 56}, pad.account.scores, Score::acked);
+    draw_score(pad, {row.right() - acked, row.y, acked - 20, 56}, pad.account.scores(),
+               Score::acked);
     pad.sketch.text({row.right(), row.y, tools, 20}, pad.say("More faults"), pad.quiet());
     pad.button_row({row.right(), row.y + 21, tools, control_height}, further_tools(pad));
 }
@@ -126,7 +127,7 @@ double stack_settings(Pad& pad, Rect area) {
     if (!pad.state.shows_all_controls) return area.y;
     area.y = wrap_settings(pad, area, further_settings(pad));
     pad.button_row({area.x, area.y, area.width - 110, 40}, further_tools(pad));
-    draw_score(pad, {area.right() - 104, area.y, 104, 40}, pad.account.scores, Score::acked);
+    draw_score(pad, {area.right() - 104, area.y, 104, 40}, pad.account.scores(), Score::acked);
     return area.y + 50;
 }
 

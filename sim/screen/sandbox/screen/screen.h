@@ -13,6 +13,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -48,7 +49,10 @@ public:
     /// The same as a file that reopens as this sandbox.
     std::string saved_text() const;
     std::optional<Focus> focus() const;
-    void show_story(const RecordStory& story, std::string_view language);
+    /// What the host should work on now, in place of any earlier inquiry. Call it after every
+    /// press and frame, and pass what `answer_to` returns to `show_answer`.
+    std::optional<Inquiry> take_inquiry(std::string_view language);
+    void show_answer(const Inquiry& inquiry, Diagnosis answer);
 
     /// Shows another script at `now`, with the clock stopped.
     void open(Script script, core::Instant now, core::Instant live);
@@ -62,36 +66,42 @@ public:
     void end_search(BreakResult result);
 
 private:
+    /// A replay starts this long before the fault that matters.
+    static constexpr core::Duration lead_in = core::seconds(3);
+
     void play(double seconds);
     Request press_node(const std::string& node);
     Request press_button(std::string_view id);
     void move_in_time(std::string_view id);
     void perform(const Command& command);
-    Request start_walkthrough();
     /// These two return false if `id` is no such control.
-    bool turn_page(std::string_view id);
+    bool press_answer(std::string_view id);
     bool change_view(std::string_view id);
     void zoom_to(int partition);
     void show_score(Score score);
-    void show_record(std::size_t place);
-    void show(std::size_t harm);
-    const Harm* harm_to_remedy() const;
-    void test_remedy();
-    bool is_testing() const { return remedy_test_ && !remedy_test_->is_done(); }
-    void try_remedy();
+    /// With its latest harm, if it has any.
+    void show_card(std::string_view name);
+    /// `turn_to` also brings its topic and partition to the board.
+    void show(ShownRecord record);
+    void turn_to(const ShownRecord& record);
+    ShownRecord about(const Harm& harm) const;
+    ShownRecord about_cause_of(const Harm& harm) const;
+    void try_fix();
     void follow_baseline();
     void seek(core::Instant time);
-    /// The run is another one now, so places in its ledger mean something else.
+    /// The run is another one now, or it has gone back.
     void forget_subject();
     void notice_harm();
     const Harm* shown_harm() const;
 
     Sandbox sandbox_;
     ViewState state_;
-    /// During a retrial, the run without the remedy. It keeps pace, so that the comparison is fair.
+    /// During a retrial, the run without the fix. It keeps pace, so that the comparison is fair.
     std::unique_ptr<Playthrough> baseline_;
-    std::optional<RemedyTest> remedy_test_;
-    core::Instant noticed_;  // harm up to here has had its callout
+    core::Instant known_until_;  // harm up to here gets no callout
+    /// Later harm that has had its turn. The account can find harm after the moment that it dates
+    /// it to, so the time alone does not say that.
+    std::set<std::pair<scenario::RecordName, Harm::Kind>> noticed_;
     double notice_age_ = 0;
     scene::Motion motion_;
     std::function<scene::DrawList(const Screen&)> painter_;  // of the latest frame

@@ -1,4 +1,5 @@
 // What the screen reports to its host. See hosted_screen.h.
+#include "sim/screen/sandbox/model/remedy.h"
 #include "sim/screen/sandbox/model/saved_sandbox.h"
 #include "sim/screen/sandbox/screen/controls.h"
 #include "sim/screen/sandbox/screen/screen.h"
@@ -11,9 +12,11 @@
 namespace brokerscope::sim::sandbox {
 
 Status Screen::status() const {
+    const ShownRecord* shown = state_.shown_record();
+    const bool is_unasked = shown != nullptr && shown->is_explained && shown->language.empty();
     return {.now = sandbox_.now(),
-            .is_moving = state_.is_playing || sandbox_.is_catching_up() || is_testing() ||
-                         motion_.has_begun(),
+            .is_moving =
+                state_.is_playing || sandbox_.is_catching_up() || is_unasked || motion_.has_begun(),
             .is_aiming = state_.tool.has_value(),
             .can_cancel = state_.tool || state_.zoom || state_.subject.index() != 0 ||
                           state_.stage.is_menu_open,
@@ -52,16 +55,35 @@ void Screen::show_again(std::string_view shown) {
 std::string Screen::saved_text() const { return sandbox::saved_text(sandbox_); }
 
 std::optional<Focus> Screen::focus() const {
-    if (const auto* walk = std::get_if<Walkthrough>(&state_.subject)) return walk->focus;
-    const Playthrough& run = sandbox_.run();
-    const auto name = [&](RecordId id) {
-        return fmt::format("{}/{}", run.view().names().text(id.client), id.number.value);
-    };
-    if (const Harm* harm = shown_harm())
-        return Focus{name(harm->record), harm->time, std::string(check_of(harm->kind))};
-    const auto* shown = std::get_if<ShownRecord>(&state_.subject);
-    if (shown == nullptr || shown->place >= run.ledger().records().size()) return std::nullopt;
-    return Focus{name(run.ledger().records()[shown->place].id), sandbox_.now(), {}};
+    const ShownRecord* shown = state_.shown_record();
+    if (shown == nullptr) return std::nullopt;
+    const Harm* harm = shown_harm();
+    return Focus{scenario::to_string(shown->name),
+                 harm != nullptr ? harm->time : shown->opened.value_or(sandbox_.now()),
+                 std::string(shown->harm.transform(check_of).value_or(""))};
+}
+
+std::optional<Inquiry> Screen::take_inquiry(std::string_view language) {
+    auto* shown = std::get_if<ShownRecord>(&state_.subject);
+    if (shown == nullptr || !shown->is_explained || shown->language == language)
+        return std::nullopt;
+    shown->language = language;
+    shown->answer.reset();
+    return Inquiry{scenario_text(), focus().value_or(Focus{}), shown->language,
+                   shown->opened.has_value()};
+}
+
+void Screen::show_answer(const Inquiry& inquiry, Diagnosis answer) {
+    auto* shown = std::get_if<ShownRecord>(&state_.subject);
+    const Focus now = focus().value_or(Focus{});
+    if (shown == nullptr || shown->language != inquiry.language ||
+        now.record != inquiry.focus.record || now.check != inquiry.focus.check)
+        return;
+    // The scenario continues past the sandbox's latest moment.
+    std::erase_if(answer.steps,
+                  [&](const PlainAnswer::Step& step) { return step.time > sandbox_.live(); });
+    shown->can_try_fix = answer.fix && with_fix(sandbox_.script(), answer.fix->settings);
+    shown->answer = std::move(answer);
 }
 
 }  // namespace brokerscope::sim::sandbox

@@ -24,14 +24,14 @@ scene::DrawList Screen::draw(const scene::Theme& theme, std::string_view languag
     const Rect top{margin, 6, at.callout.width, 60};
     const double tools_end = is_slide ? top.centre().x : draw_tools(pad, top);
     draw_scoreboard(pad, {tools_end, top.y, top.right() - tools_end, top.height},
-                    pad.account.scores);
+                    pad.account.scores());
     draw_board(pad, {margin, top.bottom(), top.width, at.callout.y - top.bottom() - 4});
     if (is_slide) {
         stage::Transport bar = transport_of(pad);
         bar.can_undo = false;
         bar.more.clear();
         draw_transport(pad, at.transport, bar);
-    } else if (std::holds_alternative<Walkthrough>(state_.subject)) {
+    } else if (state_.shows_whole_answer()) {
         // The board keeps its place and its size.
         draw_transport(pad, at.callout, transport_of(pad));
         draw_explanation(pad, at.explanation, callout_of(pad).value_or(Callout{}));
@@ -50,7 +50,7 @@ scene::DrawList Screen::draw_upright(const scene::Theme& theme, std::string_view
     Pad pad(list, theme, language, sandbox_, state_);
     Rect rest{upright_margin, 8, list.size.width - 2 * upright_margin, 0};
     // Play, the callout and the logs come first, so that they need no scrolling.
-    rest.y = stack_scoreboard(pad, rest, pad.account.scores);
+    rest.y = stack_scoreboard(pad, rest, pad.account.scores());
     rest.y = draw_transport(pad, rest, transport_of(pad));
     rest.y = stack_tools(pad, rest);
     // A blockage gets none here: they come and go, and each would move the board under the finger.

@@ -15,7 +15,7 @@ int slowdown_of(const Sandbox& sandbox, const ViewState& state) {
     const auto is_recent = [now = run.now()](core::Instant time) {
         return time <= now && now - time < core::milliseconds(400);
     };
-    const Harm* harm = shown_harm(state, run.ledger());
+    const Harm* harm = shown_harm(state, sandbox);
     if (harm != nullptr && is_recent(harm->time)) return slow_motion;
     for (const Firing& firing : run.firings() | std::views::reverse) {
         if (!is_recent(firing.time)) break;

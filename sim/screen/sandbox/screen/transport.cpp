@@ -14,9 +14,9 @@ scene::TimelineState timeline_of(const Pad& pad) {
     if (now == state.horizon) state.clock = pad.say("Live, {}", state.clock);
     for (const Firing& firing : pad.run.firings())
         if (auto mark = mark_of(firing, pad.language)) state.marks.push_back(std::move(*mark));
-    for (const Harm& harm : pad.run.ledger().harms())
+    for (const Harm& harm : pad.account.harms())
         // There is no trace, and so no event to go to.
-        if (harm.lasts()) state.marks.emplace_back(scene::harm_mark(harm)).event = trace::no_event;
+        state.marks.emplace_back(scene::harm_mark(harm)).event = trace::no_event;
     for (const stage::Cast::Reader& group : pad.source.cast.readers)
         for (const auto& start :
              pad.source.history.rebalances.of(pad.source.name(group.name), pad.source.now()))
@@ -47,7 +47,6 @@ core::Instant timeline_end(const Sandbox& sandbox) {
 stage::Transport transport_of(const Pad& pad) {
     stage::Transport transport{.timeline = timeline_of(pad),
                                .is_playing = pad.state.is_playing,
-                               .has_steps = !std::holds_alternative<Walkthrough>(pad.state.subject),
                                .is_at_start = pad.sandbox.now().ns == 0,
                                .can_undo = pad.sandbox.can_undo(),
                                .speed = speeds[pad.state.speed],

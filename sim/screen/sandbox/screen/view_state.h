@@ -5,8 +5,6 @@
 #include "sim/picture/stage/options.h"
 #include "sim/screen/sandbox/model/deployment.h"
 #include "sim/screen/sandbox/model/playthrough.h"
-#include "sim/screen/sandbox/model/record_story.h"
-#include "sim/screen/sandbox/model/remedy.h"
 #include "sim/screen/sandbox/screen/hosted_screen.h"
 
 #include <array>
@@ -21,31 +19,31 @@ using stage::Tool;
 
 inline constexpr std::array speeds{0.25, 0.5, 1.0, 2.0, 4.0};
 
-struct ShownHarm {
-    std::size_t place = 0;  ///< in the ledger's harms
-};
 struct ShownRecord {
-    std::size_t place = 0;  ///< in the ledger's records
+    scenario::RecordName name;
+    std::optional<Harm::Kind> harm = {};
+    /// The answer is wanted: the user has asked for it, or it costs only a moment.
+    bool is_explained = false;
+    std::string language = {};  ///< in which the host was asked; empty: it has not been yet
+    std::optional<Diagnosis> answer = {};
+    bool can_try_fix = false;  ///< the sandbox has controls for the answer's fix
+    /// The whole answer is open. Its steps move the cursor, which returns to this moment.
+    std::optional<core::Instant> opened = {};
+
+    bool is_about_same(const ShownRecord& other) const {
+        return name == other.name && harm == other.harm;
+    }
 };
 struct ShownNode {
     std::string node;
 };
-/// The run is being repeated with a remedy, up to where it had been.
+/// The run is being repeated with a fix, up to where it had been.
 struct Retrial {
-    Remedy remedy = Remedy::acks_all;
+    std::string fix;
+    Score score = Score::lost;  ///< that it is meant to lower
     core::Instant until;
-    /// Of the run without the remedy, at the same moment. Nothing: that run is still catching up.
+    /// Of the run without the fix, at the same moment. Nothing: that run is still catching up.
     std::optional<Scores> without = {};
-};
-/// The explanation of a record, a page at a time.
-struct Walkthrough {
-    Focus focus;
-    std::size_t record = 0;           ///< in the ledger, from the moment when it is made
-    std::optional<std::size_t> harm;  ///< the same
-    core::Instant asked;
-    std::string headline = {};
-    std::vector<RecordStory::Event> pages = {};  ///< empty: the host is still working on it
-    std::size_t page = 0;
 };
 struct Searching {
     std::uint64_t done = 0;
@@ -55,8 +53,7 @@ struct Searched {
     bool has_found = false;
 };
 /// What the callout is about.
-using Subject = std::variant<std::monostate, ShownHarm, ShownRecord, ShownNode, Retrial,
-                             Walkthrough, Searching, Searched>;
+using Subject = std::variant<std::monostate, ShownRecord, ShownNode, Retrial, Searching, Searched>;
 
 struct ViewState {
     Preferences preferences;
@@ -72,26 +69,18 @@ struct ViewState {
     std::string key = "alice";
     std::string value;
     Subject subject;
-    std::optional<Remedy> tested_remedy;  ///< for the harm that the callout is about
     /// The latest press, for the line below the tools: why it was refused, or what it does.
     std::variant<std::monostate, Refusal, Command> notice;
     Settings settings_before;  ///< of a `Configure` in `notice`
 
-    /// Places in the ledger, which may be beyond its end while the run is replayed.
-    std::optional<std::size_t> shown_harm() const {
-        if (const auto* walk = std::get_if<Walkthrough>(&subject)) return walk->harm;
-        const auto* shown = std::get_if<ShownHarm>(&subject);
-        return shown != nullptr ? std::optional(shown->place) : std::nullopt;
-    }
-    std::optional<std::size_t> shown_record() const {
-        if (const auto* walk = std::get_if<Walkthrough>(&subject)) return walk->record;
-        const auto* shown = std::get_if<ShownRecord>(&subject);
-        return shown != nullptr ? std::optional(shown->place) : std::nullopt;
-    }
+    /// Null: the callout is about something else.
+    const ShownRecord* shown_record() const { return std::get_if<ShownRecord>(&subject); }
+    bool shows_whole_answer() const { return shown_record() != nullptr && shown_record()->opened; }
     /// The host is searching or explaining.
     bool is_waiting() const {
-        const auto* walk = std::get_if<Walkthrough>(&subject);
-        return walk != nullptr ? walk->pages.empty() : std::holds_alternative<Searching>(subject);
+        const ShownRecord* shown = shown_record();
+        return shown != nullptr ? shown->is_explained && !shown->answer
+                                : std::holds_alternative<Searching>(subject);
     }
 };
 

@@ -43,15 +43,6 @@ std::string Words::condition(std::string_view node) const {
     return {};
 }
 
-std::string Words::remedy(Remedy remedy) const {
-    switch (remedy) {
-        case Remedy::acks_all: return "acks=all";
-        case Remedy::idempotence: return say("idempotence");
-        case Remedy::commit_after: return say("commits after processing");
-    }
-    return {};
-}
-
 std::string Words::refusal(Refusal refusal) const {
     switch (refusal) {
         case Refusal::at_minimum: return say("There cannot be fewer.");

@@ -28,8 +28,6 @@ public:
     /// `crashed`, `isolated`; empty if nothing is wrong with the node.
     std::string condition(std::string_view node) const;
 
-    std::string remedy(Remedy remedy) const;
-
     /// The line below the tools.
     std::string hint(const ViewState& state) const;
 

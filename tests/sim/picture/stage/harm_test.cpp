@@ -20,8 +20,7 @@ const std::string unclean_election = source_path("scenarios/durability/repl-uncl
 Look wide_look() { return {light_theme(), "en", {1366, 468}}; }
 
 std::int64_t lasting(const Recording& run, Harm::Kind kind) {
-    return std::ranges::count_if(
-        run.harms(), [&](const Harm& harm) { return harm.kind == kind && harm.lasts(); });
+    return std::ranges::count_if(run.harms(), [&](const Harm& harm) { return harm.kind == kind; });
 }
 
 /// The kinds of event at which such harm happens.

@@ -40,17 +40,13 @@ protected:
     }
     void explain(const std::string& language) {
         press({"button:explain"});
-        tell_story(language);
+        answer(language);
     }
-    /// Every page of the explanation, a line for each.
-    std::string explained(const std::string& language) {
-        explain(language);
-        std::string pages = described("mark:callout");
-        while (picture().find("button:forward") != nullptr) {
-            press({"button:forward"});
-            pages += "\n" + described("mark:callout");
-        }
-        return pages;
+    std::vector<std::string> steps() const {
+        std::vector<std::string> all;
+        for (const sim::scene::Entity& entity : picture().entities)
+            if (entity.id.starts_with("button:step:")) all.push_back(entity.name);
+        return all;
     }
 };
 
@@ -87,10 +83,10 @@ TEST_F(SandboxCauses, a_small_isr_keeps_acks_1_records_from_consumers) {
     press({"button:min-isr:+", "button:crash", "node:broker-1"});
     wait(30);
     const std::int64_t processed = score("processed");
-    const std::int64_t acked = run().ledger().acked();
+    const std::int64_t before = acked();
     wait(10);
     EXPECT_EQ(score("processed"), processed);
-    EXPECT_GT(run().ledger().acked(), acked);
+    EXPECT_GT(acked(), before);
     EXPECT_THAT(texts(), HasSubstr("High watermark stuck: 1 in sync"));
 }
 
@@ -136,10 +132,10 @@ TEST_F(SandboxCauses, after_random_faults_exactly_the_stalled_partitions_have_a_
         }
         screen.advance(90);
         const auto effects = [&](int index) {
-            return run()
-                .ledger()
-                .effects("group-1", {*run().view().names().find("orders"), index})
-                .size();
+            return std::ranges::count_if(run().sent_records(), [&](sim::RecordId id) {
+                const LiveAccount::Record record = run().account().record(id);
+                return record.partition == index && record.is_processed;
+            });
         };
         const std::array before{effects(0), effects(1)};
         screen.advance(70);
@@ -170,40 +166,83 @@ TEST_F(SandboxCauses, a_healthy_cluster_is_never_called_blocked) {
     }
 }
 
-TEST_F(SandboxCauses, a_remedy_names_its_cost_and_offers_the_next_remedy) {
+TEST_F(SandboxCauses, a_tested_fix_is_offered_unasked_and_the_rerun_compares_with_the_original) {
     break_it_for_me();
+    EXPECT_THAT(texts(), Not(HasSubstr("Rewind, try"))) << "no rerun has tested it yet";
+    answer();
+    EXPECT_THAT(texts(), HasSubstr("Rewind, try enable.idempotence=true, acks=all"));
     press({"button:remedy"});
     wait(28);
-    EXPECT_THAT(texts(), HasSubstr("With acks=all: 0 lost, instead of 1."));
-    EXPECT_THAT(texts(), HasSubstr("1 duplicated instead of 0, 2 out of order instead of 0"));
-    EXPECT_THAT(texts(), HasSubstr("Rewind, try idempotence"));
-    press({"button:remedy"});
-    wait(30);
     EXPECT_THAT(texts(),
-                HasSubstr("With idempotence: 0 duplicated or out of order, instead of 3."));
-    EXPECT_FALSE(run().harm().any());
+                HasSubstr("With enable.idempotence=true, acks=all: 0 lost, instead of 1."));
+    EXPECT_FALSE(harm().any());
+}
+
+TEST_F(SandboxCauses, a_fix_for_one_problem_leads_to_the_next) {
+    press({"button:commit:before"});
+    wait(12);
+    press({"button:drop-response", "node:producer-1"});
+    wait(4);
+    while (harm().lost == 0 && screen.sandbox().now() < core::Instant{} + core::seconds(120)) {
+        press({"button:crash", "node:consumer-1-v2", "button:restart", "node:consumer-1-v2"});
+        for (int i = 0; i < 123; ++i) screen.advance(0.1);
+    }
+    press({"button:score:duplicated"});
+    answer();
+    press({"button:remedy"});
+    while (!texts().contains("instead of") &&
+           screen.sandbox().now() < core::Instant{} + core::seconds(200))
+        wait(1);
+    EXPECT_THAT(texts(), HasSubstr("0 duplicated, instead of"));
+    press({"button:next-problem"});
+    answer();
+    EXPECT_THAT(texts(), HasSubstr("never processed"));
+    EXPECT_THAT(texts(), HasSubstr("Rewind, try"));
+}
+
+TEST_F(SandboxCauses, a_fix_that_has_no_control_is_named_but_not_offered) {
+    Script script;
+    script.start.topics[0].settings.commit = CommitMode::automatic;
+    screen = Screen(script);
+    wait(3);
+    press({"button:crash", "node:consumer-1", "button:restart", "node:consumer-1"});
+    wait(20);
+    press({"button:score:duplicated"});
+    explain("en");
+    EXPECT_THAT(texts(), HasSubstr("skip known IDs"));
+    EXPECT_EQ(picture().find("button:remedy"), nullptr);
+    EXPECT_EQ(screen.press("button:trace"), Request::list_problems);
+}
+
+TEST_F(SandboxCauses, a_removed_group_is_not_waited_for) {
+    press({"button:groups:+"});
+    wait(20);
+    press({"button:groups:-"});
+    const std::int64_t before = score("processed");
+    wait(40);
+    EXPECT_GE(score("processed"), before + 35);
 }
 
 TEST_F(SandboxCauses, an_explanation_stays_on_the_board) {
     break_it_for_me();
     const core::Instant asked = screen.sandbox().now();
     const sim::scene::Rect broker = picture().find("node:broker-1")->bounds;
+    EXPECT_THAT(texts(), HasSubstr("Record #5 is lost."));
     explain("en");
     EXPECT_EQ(picture().find("node:broker-1")->bounds, broker);
-    EXPECT_THAT(texts(), HasSubstr("Record #5 was acked by broker-2, and is lost."));
-    EXPECT_THAT(texts(), HasSubstr("Cause: producer-1 got its acknowledgment before"));
-    press({"button:forward"});
-    EXPECT_THAT(texts(), HasSubstr("broker-2 stores producer-1/5 in orders/0"));
+    EXPECT_THAT(texts(), HasSubstr("#5 was acknowledged, and then lost."));
+    EXPECT_THAT(texts(), HasSubstr("producer-1 got its acknowledgment before"));
+    EXPECT_THAT(described("mark:callout"), HasSubstr("acks=all"));
+    EXPECT_THAT(steps().front(), HasSubstr("broker-2 stores #5 in orders/0"));
+    press({"button:step:0"});
     EXPECT_EQ(score("lost"), 0) << "the board is at that moment";
+    EXPECT_EQ(described("button:step:0"), "selected");
+    EXPECT_NE(picture().find("button:remedy"), nullptr);
     press({"button:dismiss"});
     EXPECT_EQ(screen.sandbox().now(), asked);
-
-    press({"button:score:lost"});
-    EXPECT_THAT(explained("en"), HasSubstr("Fix: Set"));
-    EXPECT_NE(picture().find("button:remedy"), nullptr);
 }
 
-TEST_F(SandboxCauses, no_explanation_uses_a_name_that_the_board_does_not_show) {
+TEST_F(SandboxCauses, every_kind_of_record_has_steps_in_both_languages) {
     press({"button:commit:before", "button:drop-response", "node:producer-1"});
     wait(12);
     press({"button:isolate", "node:broker-1"});
@@ -212,8 +251,9 @@ TEST_F(SandboxCauses, no_explanation_uses_a_name_that_the_board_does_not_show) {
         for (const std::string language : {"en", "zh"}) {
             ASSERT_GT(score(name), 0) << name;
             press({"button:score:" + name});
-            const std::string pages = explained(language);
-            EXPECT_GE(std::ranges::count(pages, '\n'), 2) << pages;
+            explain(language);
+            EXPECT_FALSE(steps().empty()) << name << texts();
+            press({"button:dismiss"});
         }
 }
 

@@ -84,15 +84,19 @@ TEST_F(SandboxPicture, a_large_cluster_marks_its_harm_and_a_click_shows_the_reco
     Script script{.start = {.brokers = 20}};
     script.start.topics[0].settings = {.partitions = 100, .replication_factor = 1};
     screen = Screen(script);
-    const sim::sandbox::RecordLedger::Record first = run().ledger().records().front();
-    const std::string leader = fmt::format("node:{}", run().view().names().text(first.written_by));
+    const LiveAccount::Record first = run().account().record(run().sent_records().front());
+    const sim::trace::Partition partition{*run().view().names().find("orders"), first.partition};
+    const std::string leader =
+        "node:" + broker_name(run().view().partition(partition)->leader.value);
     press({"button:power-loss", leader, "button:restart", leader});
     wait(20);
     ASSERT_GT(score("lost"), 0);
-    press({"button:dismiss", fmt::format("partition:{}#sign", first.partition.index)});
+    press({"button:dismiss", fmt::format("partition:{}#sign", first.partition)});
     EXPECT_EQ(count("node:broker"), 1);
     EXPECT_THAT(texts(), HasSubstr("acked, but lost"));
-    EXPECT_THAT(texts(), HasSubstr("only in the page cache"));
+    press({"button:explain"});
+    answer();
+    EXPECT_THAT(texts(), HasSubstr("lost power before flushing it"));
     press({"button:zoom-out"});
     EXPECT_EQ(count("node:broker"), 20);
     press({"button:zoom-in"});

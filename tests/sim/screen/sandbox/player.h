@@ -33,11 +33,10 @@ struct SandboxPlayer {
     std::int64_t score(const std::string& name) const {
         return std::strtoll(described("button:score:" + name).c_str(), nullptr, 10);
     }
-    /// The host's part of Explain.
-    void tell_story(const std::string& language) {
-        screen.show_story(sim::sandbox::story_of(screen.sandbox().scenario_text(), *screen.focus(),
-                                                 language, [] { return true; }),
-                          language);
+    /// The host's part of an explanation.
+    void answer(const std::string& language = "en") {
+        if (const auto inquiry = screen.take_inquiry(language))
+            screen.show_answer(*inquiry, sim::sandbox::answer_to(*inquiry, [] { return true; }));
     }
     /// Opens the further controls for one press if that needs them.
     void press(std::initializer_list<std::string> entities) {
@@ -56,6 +55,14 @@ struct SandboxPlayer {
         for (int i = 0; i < seconds * 10; ++i) screen.advance(0.1);
     }
     const sim::sandbox::Playthrough& run() const { return screen.sandbox().run(); }
+    std::int64_t counted(sim::Score score) const {
+        return screen.sandbox().account().scores()[score];
+    }
+    std::int64_t processed() const { return counted(sim::Score::processed); }
+    std::int64_t acked() const { return counted(sim::Score::acked); }
+    sim::HarmCounts harm() const {
+        return sim::count_harm(screen.sandbox().account().harms(), run().view().last_event());
+    }
 
     /// The report of `brokerscope run` on the saved file.
     sim::Report saved_report() const {
@@ -81,11 +88,15 @@ inline std::int64_t found_by(const sim::Report& report, std::string_view check) 
 /// Each record with its fate, and each harm with its time.
 inline std::string history_of(const sim::sandbox::Playthrough& run) {
     std::string text;
-    for (const sim::sandbox::RecordLedger::Record& record : run.ledger().records())
-        text += fmt::format("{}/{} {}@{} x{} {} {}\n", run.view().names().text(record.id.client),
-                            record.id.number.value, record.partition.index, record.offset.value,
-                            record.copies, record.is_acked, record.is_processed);
-    for (const sim::Harm& harm : run.ledger().harms())
+    const sim::sandbox::LiveAccount& account = run.account();
+    for (const sim::RecordId id : run.sent_records()) {
+        const sim::sandbox::LiveAccount::Record record = account.record(id);
+        text += fmt::format("{} {}@{} {} {} {}\n", sim::scenario::to_string(run.name_of(id)),
+                            record.partition, record.offset.value, run.is_acked(id),
+                            record.is_processed,
+                            std::to_underlying(account.term_of(id).value_or(sim::Score::sent)));
+    }
+    for (const sim::Harm& harm : account.harms())
         text += fmt::format("harm {} at {}\n", static_cast<int>(harm.kind), harm.time.ns);
     return text;
 }

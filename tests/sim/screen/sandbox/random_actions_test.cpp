@@ -57,10 +57,10 @@ void press_at_random(std::uint64_t seed, int actions) {
         choices.emplace_back(random.below(2) == 0 ? "button:cancel" : "button:redo");
         const std::string& choice = choices[random.below(choices.size())];
         // An explanation reruns the whole script, so only short ones get theirs.
-        if (player.screen.press(choice, static_cast<double>(random.below(100)) / 99) ==
-                Request::explain &&
+        player.screen.press(choice, static_cast<double>(random.below(100)) / 99);
+        if (player.screen.state().shows_whole_answer() &&
             player.screen.sandbox().script().steps.size() < 20)
-            player.tell_story(language);
+            player.answer(language);
         if (!player.screen.state().is_playing && random.below(2) == 0)
             player.screen.press("button:play");
         player.screen.advance(static_cast<double>(random.below(30)) / 10);

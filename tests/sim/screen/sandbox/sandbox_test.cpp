@@ -28,11 +28,11 @@ protected:
 };
 
 TEST_F(SandboxTest, opens_on_a_cluster_that_is_already_at_work) {
-    EXPECT_GT(run().ledger().processed(), 0);
-    const std::int64_t before = run().ledger().processed();
+    EXPECT_GT(processed(), 0);
+    const std::int64_t before = processed();
     wait(20);
-    EXPECT_GE(run().ledger().processed(), before + 18);
-    EXPECT_FALSE(run().harm().any());
+    EXPECT_GE(processed(), before + 18);
+    EXPECT_FALSE(harm().any());
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
 }
 
@@ -48,7 +48,7 @@ TEST_F(SandboxTest, another_controller_becomes_active_when_the_active_one_crashe
     press({"button:crash", "node:" + first});
     wait(10);
     EXPECT_THAT(active(), testing::AllOf(Not(""), Not(first)));
-    EXPECT_GT(run().ledger().processed(), 10);
+    EXPECT_GT(processed(), 10);
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
 }
 
@@ -59,31 +59,31 @@ TEST_F(SandboxTest, acks_1_loses_a_record_that_acks_all_keeps) {
     wait(15);
     crash_a_leader_with_an_unreplicated_record();
     wait(10);
-    const std::int64_t lost = run().harm().lost;
+    const std::int64_t lost = harm().lost;
     ASSERT_GT(lost, 0);
     EXPECT_THAT(texts(), HasSubstr("acked, but lost"));
     EXPECT_EQ(found_by(saved_report(), "lost-acked"), lost);
 
+    answer();
     press({"button:remedy"});
     wait(30);
-    EXPECT_EQ(run().harm().lost, 0);
-    EXPECT_THAT(texts(), HasSubstr("With acks=all: 0 lost"));
+    EXPECT_EQ(harm().lost, 0);
+    EXPECT_THAT(texts(), HasSubstr("acks=all: 0 lost"));
     EXPECT_THAT(texts(), HasSubstr("crashed"));
     press({"button:undo"});
-    EXPECT_EQ(run().harm().lost, lost);
+    EXPECT_EQ(harm().lost, lost);
 }
 
 TEST_F(SandboxTest, a_dropped_response_duplicates_a_record_unless_the_producer_is_idempotent) {
     press({"button:drop-response", "node:producer-1"});
     wait(15);
-    ASSERT_GT(run().harm().duplicated, 0);
-    EXPECT_EQ(found_by(saved_report(), "dup-log"), run().harm().duplicated);
-    press({"button:score:duplicated"});
-    EXPECT_THAT(texts(), HasSubstr("twice"));
-    while (picture().find("button:remedy") == nullptr) press({"button:score:duplicated"});
+    ASSERT_GT(harm().duplicated, 0);
+    EXPECT_EQ(found_by(saved_report(), "dup-log"), harm().duplicated);
+    answer();
+    EXPECT_THAT(texts(), HasSubstr("is in the log more than once"));
     press({"button:remedy"});
     wait(30);
-    EXPECT_FALSE(run().harm().any());
+    EXPECT_FALSE(harm().any());
 }
 
 TEST_F(SandboxTest, the_commit_mode_decides_between_a_loss_and_a_duplicate) {
@@ -100,10 +100,10 @@ TEST_F(SandboxTest, the_commit_mode_decides_between_a_loss_and_a_duplicate) {
             press({"button:restart", "node:consumer-1"});
             wait(30);
             const sim::Report report = saved_report();
-            EXPECT_EQ(found_by(report, "lost-effect"), run().harm().lost);
-            EXPECT_EQ(found_by(report, "dup-effect"), run().harm().duplicated);
-            all.lost += run().harm().lost;
-            all.duplicated += run().harm().duplicated;
+            EXPECT_EQ(found_by(report, "lost-effect"), harm().lost);
+            EXPECT_EQ(found_by(report, "dup-effect"), harm().duplicated);
+            all.lost += harm().lost;
+            all.duplicated += harm().duplicated;
         }
         EXPECT_EQ(all.lost > 0, mode == "before");
         EXPECT_EQ(all.duplicated > 0, mode == "after");
@@ -130,32 +130,31 @@ TEST_F(SandboxTest, a_client_setting_takes_effect_by_a_restart_and_leaves_the_pa
 TEST_F(SandboxTest, min_insync_replicas_stops_acks_all_writes_without_a_restart) {
     press({"button:acks:all", "button:crash", "node:broker-2"});
     wait(20);
-    std::int64_t acked = run().ledger().acked();
+    std::int64_t before = acked();
     wait(5);
-    EXPECT_GT(run().ledger().acked(), acked);
+    EXPECT_GT(acked(), before);
     press({"button:min-isr:+"});
     wait(5);
-    acked = run().ledger().acked();
+    before = acked();
     wait(10);
-    EXPECT_EQ(run().ledger().acked(), acked);
+    EXPECT_EQ(acked(), before);
     press({"button:min-isr:-"});
     wait(10);
-    EXPECT_GT(run().ledger().acked(), acked);
+    EXPECT_GT(acked(), before);
 }
 
 TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_contains) {
     press({"button:play"});
     for (const std::string key : {"alice", "{n}: \"x\", #", "客户", "}", "null"}) {
         screen.set_key(key);
-        const std::size_t first = run().ledger().records().size();
         press({"button:send:producer-1", "button:send:producer-1", "button:send:producer-1"});
         screen.press("button:forward");
-        const auto records = run().ledger().records();
-        ASSERT_GE(records.size(), first + 3) << key;
-        EXPECT_EQ(std::ranges::count(records, records[first + 1].key,
-                                     &sim::sandbox::RecordLedger::Record::key),
-                  3)
-            << key;
+        std::vector<std::int32_t> partitions;
+        for (const sim::RecordId record : run().sent_records())
+            if (run().content_of(record).key == key)
+                partitions.push_back(run().account().record(record).partition);
+        ASSERT_EQ(partitions.size(), 3U) << key;
+        EXPECT_THAT(partitions, testing::Each(partitions.front())) << key;
     }
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
 }
@@ -163,17 +162,17 @@ TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_co
 TEST_F(SandboxTest, a_record_shows_its_chosen_value_and_equal_values_are_no_duplicates) {
     for (const std::string value : {"paid", "{n}: \"x\", #", "客户", "null"}) {
         screen.set_value(value);
-        const std::size_t place = run().ledger().records().size();
+        const std::size_t sent = run().sent_records().size();
         screen.press("button:send:producer-1");
         screen.press("button:send:producer-1");
         wait(3);
-        screen.press("record:" + std::to_string(place + 1) + "@log");
+        screen.press(fmt::format("record:producer-1/{}@log", sent + 2));
         EXPECT_THAT(texts(), HasSubstr("Its value is “" + value + "”"));
-        screen.press("record:" + std::to_string(place + 2) + "@log");
+        screen.press(fmt::format("record:producer-1/{}@log", sent + 3));
         EXPECT_THAT(texts(), Not(HasSubstr("Its value")));
         screen.set_key("");
     }
-    EXPECT_FALSE(run().harm().any());
+    EXPECT_FALSE(harm().any());
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
     screen.set_value(std::string(257, 'x'));
     screen.press("button:send:producer-1");
@@ -193,13 +192,13 @@ TEST_F(SandboxTest, another_replication_factor_reassigns_the_partitions_with_the
     };
     EXPECT_THAT((std::array{in_sync(0), in_sync(1)}), testing::Each(3));
     EXPECT_THAT(texts(), Not(HasSubstr("No replicas here")));
-    const std::int64_t processed = run().ledger().processed();
+    const std::int64_t before = processed();
     press({"button:partitions:+", "button:replicas:-", "button:replicas:-"});
     wait(20);
     EXPECT_THAT((std::array{in_sync(0), in_sync(1), in_sync(2)}), testing::Each(1));
     EXPECT_TRUE(run().is_running("producer-1")) << "no client restarts";
-    EXPECT_GT(run().ledger().processed(), processed);
-    EXPECT_EQ(run().harm().lost, 0);
+    EXPECT_GT(processed(), before);
+    EXPECT_EQ(harm().lost, 0);
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
 }
 
@@ -217,14 +216,15 @@ TEST_F(SandboxTest, records_that_a_consumer_skips_at_reused_offsets_count_as_los
     wait(60);
     const sim::Report report = saved_report();
     ASSERT_GT(found_by(report, "lost-delivery"), 0);
-    EXPECT_EQ(run().harm().lost,
-              found_by(report, "lost-acked") + found_by(report, "lost-delivery"));
+    EXPECT_EQ(harm().lost, found_by(report, "lost-acked") + found_by(report, "lost-delivery"));
     std::string callouts;
-    for (int i = 0; i < run().harm().lost; ++i) {
+    for (int i = 0; i < harm().lost; ++i) {
         press({"button:score:lost"});
-        callouts += texts();
+        answer();
+        callouts += described("mark:callout") + "\n" + texts();
     }
-    EXPECT_THAT(callouts, HasSubstr("will never be processed"));
+    EXPECT_THAT(callouts, HasSubstr("group-1 never processed #22."));
+    EXPECT_THAT(callouts, HasSubstr("#14 was acknowledged, and then lost."));
 }
 
 TEST_F(SandboxTest, an_action_after_a_rewind_replaces_the_future) {
@@ -243,10 +243,10 @@ TEST_F(SandboxTest, break_it_plays_a_loss_under_acks_1) {
     EXPECT_EQ(screen.press("button:break"), Request::search);
     screen.end_search(
         break_it(screen.sandbox().deployment().setup(), [](auto, auto) { return true; }));
-    EXPECT_EQ(run().harm().lost, 0) << "it starts before the fault";
+    EXPECT_EQ(harm().lost, 0) << "it starts before the fault";
     wait(60);
-    ASSERT_GT(run().harm().lost, 0);
-    EXPECT_EQ(found_by(saved_report(), "lost-acked"), run().harm().lost);
+    ASSERT_GT(harm().lost, 0);
+    EXPECT_EQ(found_by(saved_report(), "lost-acked"), harm().lost);
 }
 
 TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
@@ -255,36 +255,50 @@ TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
         return static_cast<std::int64_t>(heap.uordblks + heap.hblkhd);
     };
     const std::int64_t before = allocated();
-    wait(3600);
+    for (int minute = 0; minute < 60; ++minute) screen.advance(60);
     const std::int64_t growth = allocated() - before;
-    EXPECT_GT(run().ledger().processed(), 3500);
+    EXPECT_GT(processed(), 3500);
     EXPECT_LT(growth, 16 << 20);
 
-    const std::clock_t start = std::clock();
-    screen.press("button:rewind");
-    EXPECT_TRUE(screen.sandbox().is_catching_up()) << "a long replay must not block a frame";
-    while (screen.sandbox().is_catching_up()) screen.advance(0);
-    fmt::print("after an hour: {} KiB more, and a rewind takes {} ms of CPU time\n", growth >> 10,
-               (std::clock() - start) * 1000 / CLOCKS_PER_SEC);
+    const auto time = [&](const char* what, const auto& work) {
+        const std::clock_t start = std::clock();
+        work();
+        while (screen.sandbox().is_catching_up()) screen.advance(0);
+        EXPECT_GT(score("sent"), 3500);
+        fmt::print("after an hour, {} takes {} ms of CPU time\n", what,
+                   (std::clock() - start) * 1000 / CLOCKS_PER_SEC);
+    };
+    fmt::print("an hour takes {} KiB\n", growth >> 10);
+    time("a minute of play", [&] { wait(60); });
+    time("a fault", [&] { press({"button:crash", "node:broker-1"}); });
+    time("a new consumer", [&] { press({"button:consumers:+"}); });
+    time("a rewind", [&] {
+        screen.press("button:rewind");
+        EXPECT_TRUE(screen.sandbox().is_catching_up()) << "a long replay must not block a frame";
+    });
+    EXPECT_EQ(score("sent"), std::ssize(run().sent_records())) << "a stopped clock has no lag";
 }
 
 TEST_F(SandboxTest, a_group_switches_to_a_share_group_and_back) {
     press({"button:group-type:share"});
     wait(90);
     EXPECT_TRUE(texts().contains("Share group"));
-    EXPECT_GT(run().ledger().processed(), 80);
-    EXPECT_TRUE(run().ledger().harms().empty());
+    EXPECT_GT(processed(), 80);
+    EXPECT_FALSE(harm().any());
 
     press({"button:drop-request", "node:consumer-1"});
     for (int second = 0; second < 40 && score("duplicated") == 0; ++second) wait(1);
-    EXPECT_TRUE(texts().contains("A lock ended before its acknowledgment was stored.")) << texts();
+    press({"button:explain"});
+    answer();
+    EXPECT_TRUE(texts().contains("share session ended before it acknowledged the record."))
+        << texts();
     EXPECT_TRUE(screen.sandbox().scenario_text().contains("share-consumer:"));
     EXPECT_EQ(found_by(saved_report(), "lost-effect"), 0);
 
-    press({"button:group-type:consumer"});
+    press({"button:dismiss", "button:play", "button:group-type:consumer"});
     wait(10);
     EXPECT_FALSE(screen.sandbox().scenario_text().contains("share"));
-    EXPECT_GT(run().ledger().processed(), 5);
+    EXPECT_GT(processed(), 5);
 }
 
 TEST_F(SandboxTest, a_phone_shows_the_locks_of_every_share_consumer) {
@@ -305,7 +319,7 @@ TEST_F(SandboxTest, no_text_is_cut_in_either_language) {
     for (int second = 0; second < 20; ++second) {
         wait(1);
         for (const char* language : {"en", "zh"})
-            for (const sim::scene::Item& item : picture(language).items)
+            for (answer(language); const sim::scene::Item& item : picture(language).items)
                 EXPECT_TRUE(!item.text.ends_with("…") || item.text.contains("Save") ||
                             item.text.contains("保存") || item.text.contains("alice") ||
                             item.text == "Rebalancing…" || item.text == "再均衡中…" ||

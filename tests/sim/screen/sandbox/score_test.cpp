@@ -1,4 +1,4 @@
-// A running sandbox keeps its own ledger. Once it has settled, that agrees with the account.
+// The score of a running sandbox is the account of its run so far.
 
 #include "sim/session/recording.h"
 #include "tests/sim/screen/sandbox/player.h"
@@ -11,8 +11,9 @@ using namespace sim::sandbox;
 using sim::Score;
 using sim::Scores;
 
-/// Sends and faults at random. Then every node gets back, and the cluster settles.
-Sandbox settled_sandbox(std::uint64_t seed) {
+/// Sends and faults at random. Then every node gets back, and the cluster settles. `watch` sees the
+/// sandbox after each short while.
+Sandbox settled_sandbox(std::uint64_t seed, const std::function<void(const Sandbox&)>& watch = {}) {
     auto random = core::RandomStream::named(seed, "settled sandbox");
     const auto from_1_to = [&](std::uint64_t most) {
         return 1 + static_cast<int>(random.below(most));
@@ -29,8 +30,11 @@ Sandbox settled_sandbox(std::uint64_t seed) {
     topic.settings.idempotence = topic.settings.acks == Acks::all && random.below(2) == 0;
     Sandbox sandbox(script);
     const auto wait = [&](core::Duration time) {
-        sandbox.advance(time);
-        while (sandbox.is_catching_up()) sandbox.advance({});
+        for (const core::Instant end = sandbox.now() + time; sandbox.now() < end;) {
+            sandbox.advance(std::min(end - sandbox.now(), core::milliseconds(100)));
+            while (sandbox.is_catching_up()) sandbox.advance({});
+            if (watch) watch(sandbox);
+        }
     };
     wait(core::seconds(14));
     const std::array nodes{"broker-1",   "broker-2",   "broker-3",
@@ -61,7 +65,7 @@ TEST(SandboxScore, equals_the_account_once_it_has_settled) {
         const Sandbox sandbox = settled_sandbox(seed);
         const std::string text = sandbox.scenario_text();
         SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
-        const Scores live = sandbox.run().account(sandbox.deployment()).scores;
+        const Scores live = sandbox.account().scores();
         const auto saved = sim::Recording::make(sim::scenario::load(text, "saved.yaml").value());
         const sim::HarmCounts listed =
             sim::count_harm(saved->harms(), core::trace::EventId{UINT64_MAX - 1});
@@ -74,6 +78,24 @@ TEST(SandboxScore, equals_the_account_once_it_has_settled) {
         harmed += listed.any() ? 1 : 0;
     }
     EXPECT_GT(harmed, 3);
+}
+
+// A record in flight, or in the hands of a consumer that has committed it, is not lost yet.
+TEST(SandboxScore, counts_every_sent_record_and_never_takes_back_a_loss) {
+    for (const std::uint64_t seed : test::property_seeds(25)) {
+        SCOPED_TRACE(fmt::format("seed {}", seed));
+        std::set<sim::RecordId> lost;
+        settled_sandbox(seed, [&](const Sandbox& sandbox) {
+            const LiveAccount& account = sandbox.account();
+            ASSERT_EQ(account.scores()[Score::sent], std::ssize(sandbox.run().sent_records()));
+            ASSERT_EQ(account.scores()[Score::skipped], 0);
+            for (const sim::RecordId record : std::exchange(lost, {}))
+                EXPECT_EQ(account.term_of(record), Score::lost)
+                    << record.number.value << " at " << sandbox.now().ns << sandbox.scenario_text();
+            for (const sim::Harm& harm : account.harms())
+                if (harm.is_loss()) lost.insert(harm.record);
+        });
+    }
 }
 
 }  // namespace

@@ -113,7 +113,7 @@ TEST(RunScores, are_those_of_the_live_sandbox) {
     for (int second = 0; second < 12; ++second) live.advance(core::milliseconds(1130));
     const RunPtr run = run_of(live.scenario_text());
     Scores recorded = RunScores(*run).at(Playhead(run).position_at(live.now()).event);
-    const Scores shown = live.run().account(live.deployment()).scores;
+    const Scores shown = live.account().scores();
     recorded[Score::acked] = shown[Score::acked];
     EXPECT_GT(shown[Score::waiting], 0);
     EXPECT_EQ(recorded.counts, shown.counts);
