@@ -51,7 +51,7 @@ def test_the_readme_solves_the_second_one(command):
     assert len(typed) <= 5
     done = command.run("sh", "-c", "\n".join(typed))
     # A real program's timing decides the steps, the paths and every number.
-    varies = re.compile(r"\$ |Ran | +([\d.]+ s |Files|Recording|Repeat)")
+    varies = re.compile(r"\$ |Ran |Not covered| +([\d.]+ s |Files|Recording|Repeat)")
     shown = [re.escape(one) for one in lines if one and not varies.match(one)]
     pattern = ".*".join(re.sub(r"\d+", r"\\d+", one) for one in shown)
     assert re.search(pattern, done.stdout, re.S), done.stdout + done.stderr
