@@ -22,8 +22,7 @@ bool Historian::all_lost_power(Moments life, const Moment& recovery) const {
             return false;
         replicas.insert(copy.client);
     }
-    // If only a leader had the record, the cause is that it was not replicated.
-    return replicas.size() > 1 || value(recovery, Scope::layout, "replication.factor") == "1";
+    return replicas.size() > 1;
 }
 
 /// The first leader without the record, and how that leader or the old one lost it.

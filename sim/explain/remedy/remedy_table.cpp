@@ -146,7 +146,7 @@ std::vector<Remedy> durability() {
         {"min-isr", erased, "", {{at_least, topic, "min.insync.replicas", "2"}}},
         {"replication",
          erased | delayed,
-         "wipe|no-leader|below-min-isr|not-flushed|not-on-disk|not-on-leader",
+         "wipe|no-leader|below-min-isr|not-on-disk|not-on-leader",
          {{at_least, layout, "replication.factor", "3"}}},
         {"offsets-replication",
          reread | skipped | slow_read,

@@ -96,7 +96,8 @@ TEST_F(SandboxPicture, a_large_cluster_marks_its_harm_and_a_click_shows_the_reco
     EXPECT_THAT(texts(), HasSubstr("acked, but lost"));
     press({"button:explain"});
     answer();
-    EXPECT_THAT(texts(), HasSubstr("lost power before flushing it"));
+    EXPECT_THAT(texts(), HasSubstr("loses power"));
+    EXPECT_THAT(texts(), HasSubstr("no longer had the record"));
     press({"button:zoom-out"});
     EXPECT_EQ(count("node:broker"), 20);
     press({"button:zoom-in"});
