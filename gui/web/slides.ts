@@ -67,6 +67,12 @@ async function saveAnimation(app: App): Promise<void> {
 }
 
 export async function showSlideOptions(app: App): Promise<void> {
+  const { text } = await app.remote.call<{ text: string }>({ do: 'slide-warning' })
+  if (!text) return listSlideOptions(app)
+  showDialog(text, entry(say('Continue anyway'), '', () => void listSlideOptions(app).catch(app.report)))
+}
+
+async function listSlideOptions(app: App): Promise<void> {
   const place = await app.remote.call<Place>({ do: 'slide' })
   const query = `?embed&lang=${look.language}&theme=${look.theme}`
   const src = new URL(query + await fragmentOf(place), location.href).href

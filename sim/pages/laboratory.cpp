@@ -55,6 +55,7 @@ private:
         if (name == "audit") return audit_files(request, context_);
         if (page_ == nullptr) return unknown_command(name);
         if (name == "place") return page_->place();
+        if (name == "slide-warning") return Json{{"text", page_->slide_warning()}};
         if (name == "slide") return page_->slide_place();
         if (name == "svg") {
             const bool was_slide = std::exchange(context_.is_slide, true);

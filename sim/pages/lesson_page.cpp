@@ -82,9 +82,13 @@ public:
         return Json::object();
     }
 
+    std::string slide_warning() override {
+        const bool reveals = !shows_changed_run() && round_ == 0 && player().has_open_question();
+        return reveals ? context_.say(lesson::reveals_the_answer) : "";
+    }
+
     Json slide_place() override {
-        if (player().target().recording != player().own_target().recording)
-            return place_of(*screen_.recording(), {});
+        if (shows_changed_run()) return place_of(*screen_.recording(), {});
         news_["answers"] = note_revealed();  // the slide plays to the result
         Json own = place();
         own["step"] = player().pictured_step() + 1;
@@ -100,6 +104,10 @@ public:
     }
 
 private:
+    bool shows_changed_run() {
+        return player().target().recording != player().own_target().recording;
+    }
+
     Json confirmation_of(Json request) const {
         request["isSure"] = true;
         const Json entry{{"text", context_.say("Continue anyway")}, {"request", request}};

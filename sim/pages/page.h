@@ -71,6 +71,8 @@ public:
     virtual Json place() = 0;
     /// The same for a slide, which shows the picture that this page has now.
     virtual Json slide_place() { return place(); }
+    /// Empty, or what the user gives up by asking for `slide_place`.
+    virtual std::string slide_warning() { return {}; }
 };
 
 inline std::unexpected<std::string> unknown_command(std::string_view name) {

@@ -26,10 +26,11 @@ async function showResult(page) {
   await page.getByText(/Goal reached|Not yet/).waitFor()
 }
 
-async function slideOptions(page) {
+async function slideOptions(page, revealsAnswer = false) {
   await page.locator('[data-entity]').first().waitFor()
   if (await button(page, 'Menu').isVisible()) await button(page, 'Menu').click()
   await button(page, 'For slides').click()
+  if (revealsAnswer) await page.locator('.entry', { hasText: 'Continue anyway' }).click()
   return page.getByLabel('Embed code').inputValue()
 }
 
@@ -113,7 +114,7 @@ await runTests(site, {
     for (const fragment of ['#lesson=once-or-twice&step=4', '#sandbox']) {
       await page.goto(site.url + fragment)
       await page.locator(fragment === '#sandbox' ? 'main.sandbox' : 'main.lesson').waitFor()
-      snippets.push(await slideOptions(page))
+      snippets.push(await slideOptions(page, fragment !== '#sandbox'))
       await shoot(page, 'slide-options')
       const svg = fs.readFileSync(await download(page, () => button(page, /^Picture/).click()), 'utf8')
       assert.ok(svg.includes('node:broker-1') && !svg.includes('button:crash'))
