@@ -20,8 +20,8 @@ public:
         built_.set_preferences({.reduces_motion = context_.reduces_motion,
                                 .is_slide = context_.is_slide,
                                 .follows_story = true});
-        // Before the clock moves, so that the user has seen a new harm while its cause is sought.
-        answer();
+        // An answer blocks the page for a moment, so its callout gets a frame first.
+        if (std::exchange(is_drawn_, true)) answer();
         built_.advance(seconds);
         Frame frame{.is_moving = built_.status().is_moving};
         frame.panes.push_back(
@@ -55,6 +55,7 @@ public:
 private:
     Json press(const std::string& entity, double across) {
         const sandbox::Request request = built_.press(entity, across);
+        is_drawn_ = false;
         asks_for_value_ = request == sandbox::Request::ask_for_value;
         switch (request) {
             case sandbox::Request::save:
@@ -124,6 +125,7 @@ private:
     const Context& context_;
     sandbox::Screen built_;
     bool asks_for_value_ = false;  ///< else the text that is entered is the key
+    bool is_drawn_ = false;        ///< since the last press
 };
 
 }  // namespace
