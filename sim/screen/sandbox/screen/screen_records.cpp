@@ -175,8 +175,11 @@ void Screen::try_fix() {
     if (!fixed) return;
     // The cursor may be on an earlier step, where neither the harm nor its fault has happened yet.
     const core::Instant asked = std::max(shown->opened.value_or(core::Instant{}), sandbox_.now());
-    const core::Instant first = answer.steps.empty() ? asked : answer.steps.front().time;
     const core::Instant last = answer.steps.empty() ? asked : answer.steps.back().time;
+    // An earlier step, such as a new partition, is not worth the wait.
+    core::Instant first = last;
+    for (const PlainAnswer::Step& step : answer.steps)
+        if (last - step.time <= reading_time) first = std::min(first, step.time);
     const Retrial trial{answer.fix->name, score_of(*shown->harm),
                         std::max(asked, last + core::seconds(5))};
     baseline_ =
