@@ -387,6 +387,13 @@ void Deployment::carry_out(const Send& send) {
                           field("value", send.value)));
 }
 
+void Deployment::note_down(std::string_view node, core::Instant back) {
+    const auto client = std::ranges::find(clients_, node, &DeclaredClient::node);
+    if (client == clients_.end()) return;
+    client->down = client->back <= now_ ? now_ : std::min(client->down, now_);
+    client->back = back;
+}
+
 void Deployment::carry_out(const Strike& strike) {
     if (strike.fault == Fault::drop_request || strike.fault == Fault::drop_response) {
         const std::string message = dropped_message(strike, is_share_consumer(strike.node));
@@ -402,11 +409,13 @@ void Deployment::carry_out(const Strike& strike) {
                                                            : "pause",
                           strike.node);
     lasting_.emplace(strike.node, Lasting{strike.fault, add_fault(action)});
+    if (strike.fault != Fault::isolate) note_down(strike.node, core::Instant::never());
 }
 
 void Deployment::carry_out(const Restart& restart) {
     const auto [first, last] = lasting_.equal_range(restart.node);
     if (first == last) add_fault("shutdown: " + restart.node, "for: 5s");
+    note_down(restart.node, first == last ? now_ + core::seconds(5) : now_);
     for (auto one = first; one != last; ++one) add_fault("heal: " + one->second.id);
     lasting_.erase(first, last);
 }

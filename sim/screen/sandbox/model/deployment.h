@@ -61,6 +61,9 @@ struct DeclaredClient {
     Settings settings;
     core::Instant start;
     core::Instant stop = core::Instant::never();
+    /// Its latest time without a running process, which lasts until `back`.
+    core::Instant down = core::Instant::never();
+    core::Instant back = core::Instant::never();
 };
 
 /// `producer-1-v2` has the number 1; 0 if the name has none.
@@ -127,6 +130,7 @@ private:
     void deploy(Client& client, const Topic& topic, const Group* group, core::Duration delay);
     void redeploy(Topic& topic, bool producers, bool consumers, core::Duration delay);
     void retire(const Client& client);
+    void note_down(std::string_view node, core::Instant back);
     /// Returns its ID.
     std::string add_fault(std::string_view action, std::string_view end = {});
 

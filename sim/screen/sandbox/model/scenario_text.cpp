@@ -21,6 +21,8 @@ std::string producer_text(const DeclaredClient& client, core::Instant end) {
                                 core::milliseconds(250) * ((number_of(client.node) - 1) % 4);
     // The account would miss whatever is planned and never sent.
     end = std::min(end, client.stop);
+    // A producer that comes back after the end would make up for the records that it has missed.
+    if (end < time_max && end <= client.back) end = std::min(end, client.down);
     const std::string schedule =
         settings.sends_by_hand || end <= first
             ? "count: 0"

@@ -80,6 +80,30 @@ TEST(SandboxScore, equals_the_account_once_it_has_settled) {
     EXPECT_GT(harmed, 3);
 }
 
+// A producer that has only just come back, or is blocked in send(), still has records to make up
+// for. So each step leaves it the time to catch up.
+TEST(SandboxScore, has_the_records_of_the_saved_file_even_if_a_producer_is_down) {
+    for (const std::uint64_t seed : test::property_seeds(25)) {
+        auto random = core::RandomStream::named(seed, "saved sandbox");
+        Sandbox sandbox(Script{.seed = seed});
+        for (int step = 0; step < 6; ++step) {
+            const char* node = random.below(3) == 0 ? "consumer-1" : "producer-1";
+            if (random.below(3) == 0)
+                sandbox.perform(Restart{node});
+            else
+                sandbox.perform(Strike{static_cast<Fault>(random.below(6)), node});
+            sandbox.advance(core::milliseconds(random.below(2) == 0 ? 4200 : 9300));
+        }
+        const std::string text = sandbox.scenario_text();
+        const auto saved = sim::Recording::make(sim::scenario::load(text, "saved.yaml").value());
+        const Scores live = sandbox.account().scores();
+        const Scores end = sim::RunScores(*saved).at(core::trace::EventId{UINT64_MAX - 1});
+        EXPECT_EQ(end[Score::sent], live[Score::sent]) << "seed " << seed << "\n" << text;
+        for (const Score score : {Score::processed, Score::lost, Score::duplicated})
+            EXPECT_GE(end[score], live[score]) << "seed " << seed << "\n" << text;
+    }
+}
+
 // A record in flight, or in the hands of a consumer that has committed it, is not lost yet.
 TEST(SandboxScore, counts_every_sent_record_and_never_takes_back_a_loss) {
     for (const std::uint64_t seed : test::property_seeds(25)) {
