@@ -13,6 +13,7 @@ foreach(module
         search/fault_search audit/units audit
         serve/security serve/data audit/snapshot serve crash_test
         screen/actions screen/playback screen/problems screen/document screen/viewer screen/search
+        screen/page screen/inspector screen/files screen/results
         lessons/model lessons/challenge lessons/play
         lessons/publish lessons/lint screen/sandbox/model screen/sandbox/screen
         pages cli/bench cli)

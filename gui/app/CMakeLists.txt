@@ -19,9 +19,9 @@ brokerscope_library(gui/app QT
         window_problems.cpp
         window_sandbox.cpp
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/lessons/model
-            sim/lessons/publish gui/panels gui/canvas gui/engine sim/session sim/judge/trace
+            sim/lessons/publish gui/panels gui/canvas gui/engine sim/session
             sim/scenario gui/editor gui/audit sim/screen/problems sim/screen/actions sim/picture/stage
-            sim/explain sim/explain/rerun
+            sim/screen/files
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

@@ -7,15 +7,12 @@
 #include "gui/editor/edit_panel.h"
 #include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
-#include "gui/engine/truncated.h"
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/lesson/teacher_window.h"
 #include "gui/panels/bytes_panel.h"
 #include "gui/panels/comparison.h"
-#include "gui/panels/events_panel.h"
-#include "gui/panels/follow_panel.h"
-#include "gui/panels/inspector_panel.h"
+#include "gui/panels/inspection_panels.h"
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/results/search_panel.h"
 #include "gui/panels/results/verdict_panel.h"
@@ -24,7 +21,7 @@
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/session/journal.h"
+#include "sim/screen/files/opening.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -49,16 +46,6 @@ namespace {
 constexpr int side_width = 40 * grid;
 constexpr int bottom_height = 36 * grid;
 
-/// Why the open file does not have its whole run; empty if it does.
-QString truncationNotice(const Workspace& workspace) {
-    if (!workspace.isOpen() || workspace.recording().file() == nullptr) return {};
-    if (isTruncated(workspace.recording())) return workspace.say(truncated_notice);
-    if (sim::unfinished_notice(workspace.recording().file()->header).empty()) return {};
-    return workspace.say(
-        "This recording is incomplete: its server was killed, is still running or could not "
-        "write. Results cover only the requests up to where it is cut off.");
-}
-
 /// A banner that stays visible for as long as a truncated trace or recording is open.
 QLabel* truncationBanner(Workspace& workspace, QWidget* parent) {
     QLabel* banner = plainLabel(parent);
@@ -67,7 +54,9 @@ QLabel* truncationBanner(Workspace& workspace, QWidget* parent) {
     banner->setMargin(2 * grid);
     banner->hide();
     const auto refresh = [banner, &workspace] {
-        banner->setText(truncationNotice(workspace));
+        banner->setText(workspace.isOpen() ? toQt(ui::truncation_notice(workspace.recording(),
+                                                                        workspace.language()))
+                                           : QString());
         banner->setVisible(!banner->text().isEmpty());
     };
     for (const auto signal : {&Workspace::branchesChanged, &Workspace::languageChanged})

@@ -7,7 +7,7 @@
 #include "gui/export/film_dialog.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/dialogs.h"
-#include "gui/panels/events_panel.h"
+#include "gui/panels/inspection_panels.h"
 #include "gui/panels/results/promises_page.h"
 #include "gui/panels/serve_bar.h"
 #include "gui/sandbox/sandbox_page.h"
@@ -221,7 +221,6 @@ void MainWindow::addPanelCommands() {
         auto* page = new PromisesPage(workspace_, this);
         connect(page, &PromisesPage::scenarioWanted, this,
                 [this](const QString& id) { openScenario(id, {}); });
-        page->show();
     };
     // During a lesson it would answer questions.
     add(view, u"promises"_s, msg("Guarantees…"), {QKeySequence(Qt::Key_V, Qt::Key_P)}, promises,
@@ -296,7 +295,7 @@ void MainWindow::addFileCommands() {
         [save_as] { save_as(true); },
         // The page would present a truncated trace as a complete run.
         {.enabled = [this] {
-            return sandbox() != nullptr || (open() && !isTruncated(workspace_.recording()));
+            return sandbox() != nullptr || (open() && !ui::is_truncated(workspace_.recording()));
         }});
     add(file, u"film"_s, msg("Export video…"), {},
         [this] {

@@ -11,8 +11,6 @@
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
-#include "sim/explain/recorded.h"
-#include "sim/explain/rerun/trial.h"
 #include "sim/lessons/publish/written_lesson.h"
 #include "sim/scenario/load.h"
 #include "sim/screen/problems/postmortem.h"
@@ -176,9 +174,7 @@ std::function<std::string()> MainWindow::page() const {
             return sim::lesson::html_of(*prepared, words, language, *theme);
         };
     const auto postmortem = [language, theme](const std::shared_ptr<const sim::Recording>& run) {
-        auto told = sim::explain(*run, {.language = language}, sim::reruns_of(*run));
-        ASSERT(told.has_value(), "only a question about a check or a record can fail");
-        return sim::postmortem_html({run, *std::move(told)}, language, *theme);
+        return sim::postmortem_html(sim::incident_of(run, language), language, *theme);
     };
     if (sandbox() != nullptr)
         return [text = sandbox()->sandboxScreen().scenario_text(), postmortem] {

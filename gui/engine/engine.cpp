@@ -1,12 +1,5 @@
 #include "gui/engine/engine.h"
 
-#include "sim/explain/recorded.h"
-#include "sim/explain/rerun/trial.h"
-#include "sim/judge/trace/files/trace_file.h"
-#include "sim/scenario/load.h"
-#include "sim/session/library.h"
-#include "sim/session/stored_run.h"
-
 #include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QMetaObject>
@@ -15,54 +8,6 @@
 #include <algorithm>
 
 namespace brokerscope::gui {
-
-namespace {
-
-QString joined(const scenario::Diagnostics& diagnostics) {
-    QString text;
-    for (const std::string& line : diagnostics.lines()) {
-        if (!text.isEmpty()) text += u'\n';
-        text += toQt(line);
-    }
-    return text;
-}
-
-/// A run is shown only if its boot came to its end and no edit missed its step.
-Answer<RecordingPtr> judged(RecordingPtr recording) {
-    if (!recording) return std::unexpected(QString());  // it was cancelled: nobody reads this
-    if (!recording->complaint().empty()) return std::unexpected(toQt(recording->complaint()));
-    return recording;
-}
-
-Answer<RecordingPtr> make(const OpenRequest& request, const JobControl& control) {
-    if (sim::is_trace_file(request.name)) {
-        auto stored = sim::open_run(request.name);
-        if (!stored) return std::unexpected(toQt(stored.error()));
-        return sim::Recording::of(std::move(*stored));
-    }
-    const auto path = sim::find_scenario(request.name);
-    if (!path) return std::unexpected(toQt(path.error()));
-    auto loaded = scenario::load_file(*path, {.variant = request.variant, .sets = {}, .seed = {}});
-    if (!loaded) return std::unexpected(joined(loaded.error()));
-    return judged(sim::Recording::make(std::move(*loaded), request.edits, control.asker()));
-}
-
-/// The other forms of the library's scenario with this one's id: what could be advised.
-std::vector<scenario::Scenario> variantsOf(const scenario::Scenario& story) {
-    std::vector<scenario::Scenario> variants;
-    const auto path = sim::find_scenario(story.id);
-    if (!path) return variants;
-    std::vector<std::string> names{""};
-    for (const scenario::VariantInfo& info : story.variants) names.push_back(info.name);
-    for (const std::string& name : names) {
-        if (name == story.variant) continue;
-        auto loaded = scenario::load_file(*path, {.variant = name, .sets = {}, .seed = story.seed});
-        if (loaded && loaded->id == story.id) variants.push_back(std::move(*loaded));
-    }
-    return variants;
-}
-
-}  // namespace
 
 void JobControl::report(double part, const QString& text) const {
     Engine* engine = engine_;
@@ -148,9 +93,11 @@ bool Engine::waitUntilIdle(int limit_ms) {
 }
 
 JobId Engine::open(OpenRequest request, std::function<void(Answer<RecordingPtr>)> done) {
-    return post([request = std::move(request)](
-                    const JobControl& control) { return make(request, control); },
-                std::move(done));
+    return post(
+        [request = std::move(request)](const JobControl& control) {
+            return ui::open_recording(request, control.asker()).transform_error(toQt);
+        },
+        std::move(done));
 }
 
 JobId Engine::act(RecordingPtr base, core::Instant moment, scenario::Action action,
@@ -158,21 +105,8 @@ JobId Engine::act(RecordingPtr base, core::Instant moment, scenario::Action acti
     return post(
         [base = std::move(base), moment, action = std::move(action),
          end = std::move(end)](const JobControl& control) {
-            return judged(sim::Recording::act(*base, moment, action, end, control.asker()));
-        },
-        std::move(done));
-}
-
-JobId Engine::explain(RecordingPtr recording, sim::Question question,
-                      std::function<void(Answer<sim::Explanation>)> done) {
-    return post(
-        [recording = std::move(recording),
-         question = std::move(question)](const JobControl& control) -> Answer<sim::Explanation> {
-            const std::vector<scenario::Scenario> variants = variantsOf(recording->scenario());
-            auto told = sim::explain(*recording, question,
-                                     sim::reruns_of(*recording, control.asker()), variants);
-            if (!told) return std::unexpected(toQt(told.error()));
-            return std::move(*told);
+            return ui::trusted(sim::Recording::act(*base, moment, action, end, control.asker()))
+                .transform_error(toQt);
         },
         std::move(done));
 }

@@ -6,7 +6,7 @@
 // Long jobs that the user has not asked for have a second thread, so that they delay no others.
 
 #include "gui/engine/text.h"
-#include "sim/explain/explanation.h"
+#include "sim/screen/files/opening.h"
 #include "sim/session/recording.h"
 
 #include <QObject>
@@ -29,6 +29,7 @@ namespace brokerscope::gui {
 
 namespace scenario = sim::scenario;
 namespace trace = core::trace;
+namespace ui = sim::ui;
 
 using RecordingPtr = std::shared_ptr<const sim::Recording>;
 using JobId = std::uint64_t;
@@ -52,12 +53,7 @@ private:
     std::shared_ptr<std::atomic<bool>> cancelled_;
 };
 
-/// What is to be opened: a scenario of the library by id, a scenario file or a trace by path.
-struct OpenRequest {
-    std::string name;
-    std::string variant;                 ///< empty: the story itself
-    std::vector<scenario::Fault> edits;  ///< acts of a person, stamped
-};
+using ui::OpenRequest;
 
 template <class T>
 using Answer = std::expected<T, QString>;  ///< or what a person reads about why not
@@ -86,9 +82,6 @@ public:
     /// What `base` becomes if `action` is done behind everything up to and including `moment`.
     JobId act(RecordingPtr base, core::Instant moment, scenario::Action action, scenario::End end,
               std::function<void(Answer<RecordingPtr>)> done);
-    /// Why a check found something in `recording` (its whole run: only for what is revealed).
-    JobId explain(RecordingPtr recording, sim::Question question,
-                  std::function<void(Answer<sim::Explanation>)> done);
 
     void cancel(JobId job);
     void cancelAll();

@@ -1,6 +1,6 @@
 #include "gui/engine/playback.h"
 
-#include "gui/engine/entity_ref.h"
+#include "sim/screen/inspector/entity_ref.h"
 
 #include <algorithm>
 #include <utility>
@@ -22,7 +22,7 @@ Playback::Playback(RecordingPtr recording, QObject* parent)
 }
 
 bool Playback::towards(std::string_view entity, bool forward) {
-    const auto wanted = parseEntity(entity, reader().names());
+    const auto wanted = sim::ui::parseEntity(entity, reader().names());
     return wanted &&
            step_to([&](const trace::Event& event) { return concerns(event, *wanted); }, forward);
 }

@@ -1,10 +1,7 @@
 #include "gui/engine/workspace.h"
 
-#include "gui/engine/entity_ref.h"
 #include "gui/engine/system_motion.h"
-#include "sim/judge/trace/causes/carriers.h"
-#include "sim/judge/view/records/batch_records.h"
-#include "sim/judge/view/records/record_at.h"
+#include "sim/screen/inspector/inspection.h"
 
 #include <QLocale>
 
@@ -24,7 +21,10 @@ const QString speed_key = QStringLiteral("hop_seconds");
 
 }  // namespace
 
-Workspace::Workspace(QObject* parent) : QObject(parent), theme_(&scene::light_theme()) {
+Workspace::Workspace(QObject* parent)
+    : QObject(parent),
+      inspection_(std::make_unique<ui::Inspection>()),
+      theme_(&scene::light_theme()) {
     language_ = sim::language_for(fromQt(settings_.text(language_key, QLocale::system().name())));
     theme_ = &scene::theme_named(fromQt(settings_.text(theme_key, QStringLiteral("light"))));
     reduced_motion_ = settings_.flag(motion_key, systemReducesMotion());
@@ -55,9 +55,8 @@ void Workspace::start(RecordingPtr recording, const std::string& name) {
     if (isOpen()) Q_EMIT closing();
     branches_ = sim::Branches(recording, name.empty() ? recording->scenario().id : name);
     viewer_.reset();
-    selected_.clear();
+    inspection_->reset();
     hovered_.clear();
-    followed_.clear();
     focus_.clear();
     kept_.clear();
     use(std::move(recording), std::nullopt);
@@ -86,12 +85,10 @@ void Workspace::close() {
     playback_.release()->deleteLater();
     branches_ = {};
     viewer_.reset();
-    selected_.clear();
+    inspection_->reset();
     hovered_.clear();
-    followed_.clear();
     focus_.clear();
     kept_.clear();
-    lit_.clear();
     Q_EMIT closed();
     Q_EMIT branchesChanged();
     Q_EMIT pictureChanged();
@@ -113,7 +110,7 @@ void Workspace::use(RecordingPtr recording, std::optional<core::Instant> time) {
     }
     playback_ = std::move(next);
     connect(playback_.get(), &Playback::moved, this, [this] {
-        light();
+        inspection_->followed.move_to(*playback_);
         Q_EMIT moved();
         Q_EMIT pictureChanged();
     });
@@ -126,8 +123,7 @@ void Workspace::use(RecordingPtr recording, std::optional<core::Instant> time) {
         Q_EMIT speedChanged();
         Q_EMIT pictureChanged();
     });
-    findFollowed();
-    light();
+    inspection_->followed.move_to(*playback_);
 }
 
 void Workspace::act(scenario::Action action, scenario::End end, const std::string& name) {
@@ -191,11 +187,22 @@ void Workspace::redo() {
     if (branches_.redo()) enterBranch(playback_->time());
 }
 
-void Workspace::select(const std::string& entity) {
-    if (selected_ == entity) return;
-    selected_ = entity;
-    Q_EMIT selectionChanged();
-    Q_EMIT pictureChanged();
+const std::string& Workspace::selected() const { return inspection_->inspector.selected(); }
+const std::string& Workspace::followed() const { return inspection_->followed.name(); }
+const EntityIds& Workspace::lit() const { return inspection_->followed.lit(); }
+
+void Workspace::select(const std::string& entity) { perform({ui::Verb::select, entity}); }
+
+void Workspace::perform(const ui::Action& action) {
+    if (!isOpen()) return;
+    const std::string was_selected = selected();
+    const std::string was_followed = followed();
+    inspection_->perform(action, *playback_);
+    const bool selects = selected() != was_selected;
+    const bool follows = followed() != was_followed;
+    if (selects) Q_EMIT selectionChanged();
+    if (follows) Q_EMIT followedChanged();
+    if (selects || follows) Q_EMIT pictureChanged();
 }
 
 void Workspace::hover(const std::string& entity) {
@@ -212,63 +219,10 @@ void Workspace::setFocus(EntityIds focus, EntityIds kept) {
     Q_EMIT pictureChanged();
 }
 
-void Workspace::follow(const std::string& record) {
-    if (followed_ == record) return;
-    followed_ = record;
-    findFollowed();
-    light();
-    Q_EMIT followedChanged();
-    Q_EMIT pictureChanged();
-}
+void Workspace::follow(const std::string& record) { perform({ui::Verb::follow, record}); }
 
 std::string Workspace::recordOf(std::string_view entity) const {
-    if (!isOpen()) return {};
-    const trace::NameTable& names = recording().names();
-    const auto parsed = parseEntity(entity, names);
-    if (!parsed || parsed->kind != scene::EntityKind::record) return {};
-    const auto record = sim::record_at(playback_->view().log_at(parsed->partition, parsed->node),
-                                       parsed->offset, recording().index());
-    return record ? sim::to_string(*record, names) : std::string();
-}
-
-/// What of the followed record does not depend on the cursor.
-void Workspace::findFollowed() {
-    followed_record_.reset();
-    followed_messages_.clear();
-    followed_batches_.clear();
-    lit_place_ = SIZE_MAX;
-    if (!isOpen() || followed_.empty()) return;
-    followed_record_ = sim::parse_record(followed_, recording().names());
-    if (!followed_record_) return;
-    const sim::TraceIndex& index = recording().index();
-    followed_batches_ = index.batches_of(*followed_record_);
-    sim::TraceReader reader(recording().store());
-    for (const trace::MessageId message : sim::messages_of(*followed_record_, index, reader))
-        followed_messages_.insert(message);
-}
-
-void Workspace::light() {
-    if (!isOpen() || !followed_record_) {
-        lit_.clear();
-        return;
-    }
-    if (lit_place_ == playback_->place()) return;
-    lit_place_ = playback_->place();
-    lit_.clear();
-    const trace::NameTable& names = recording().names();
-    const sim::ClusterView& view = playback_->view();
-    for (const trace::MessageId message : followed_messages_)
-        if (view.message(message) != nullptr) lit_.insert(messageId(message));
-    for (const sim::ReplicaView& replica : view.replicas())
-        for (std::size_t i = 0; i < replica.log.size(); ++i) {
-            const sim::LogBatch& batch = replica.log[i];
-            const trace::ContentHash sent =
-                sim::identity_of(recording().index(), replica.partition, batch);
-            for (const sim::RecordInBatch& place : followed_batches_)
-                if (place.content == sent && place.index < batch.count)
-                    lit_.insert(recordId(textOf(replica.partition, names), names.text(replica.node),
-                                         batch.base + place.index));
-        }
+    return isOpen() ? ui::record_of(*playback_, entity) : std::string();
 }
 
 void Workspace::setRevealsAll(bool reveals) {
@@ -310,8 +264,8 @@ void Workspace::setReducedMotion(bool reduced) {
 }
 
 scene::Look Workspace::look(scene::Size size) const {
-    scene::Look look{*theme_, language_, size, {}, focus_, lit_, kept_};
-    if (!selected_.empty()) look.selected.insert(selected_);
+    scene::Look look{*theme_, language_, size, {}, focus_, lit(), kept_};
+    if (!selected().empty()) look.selected.insert(selected());
     return look;
 }
 

@@ -5,7 +5,6 @@
 #include "gui/engine/engine.h"
 #include "gui/engine/playback.h"
 #include "gui/engine/settings.h"
-#include "sim/judge/trace/causes/trace_index.h"
 #include "sim/picture/scene/moment.h"
 #include "sim/screen/document/branches.h"
 #include "sim/screen/viewer/viewer.h"
@@ -19,6 +18,11 @@
 #include <string>
 #include <string_view>
 #include <vector>
+
+namespace brokerscope::sim::ui {
+struct Action;
+struct Inspection;
+}  // namespace brokerscope::sim::ui
 
 namespace brokerscope::gui {
 
@@ -87,7 +91,7 @@ public:
     void redo();
 
     // Selection. Ids are those of sim/picture/scene/drawing/draw_list.h; empty: none.
-    const std::string& selected() const { return selected_; }
+    const std::string& selected() const;
     void select(const std::string& entity);
     const std::string& hovered() const { return hovered_; }
     void hover(const std::string& entity);
@@ -95,11 +99,14 @@ public:
     void setFocus(EntityIds focus, EntityIds kept = {});
     const EntityIds& focus() const { return focus_; }
     /// A record by name: `shop/3`; empty: none. What belongs to it at the cursor is lit.
-    const std::string& followed() const { return followed_; }
+    const std::string& followed() const;
     void follow(const std::string& record);
     /// The record in the log at the cursor that an entity `record:…` is; empty for others.
     std::string recordOf(std::string_view entity) const;
-    const EntityIds& lit() const { return lit_; }
+    const EntityIds& lit() const;
+    ui::Inspection& inspection() { return *inspection_; }
+    /// See `ui::Inspection::perform`.
+    void perform(const ui::Action& action);
 
     // What may be seen.
     /// Outside lessons, or when a lesson says so: verdicts and ends may be shown.
@@ -112,6 +119,7 @@ public:
     /// A choice holds for the next start, too; what is `for_now` does not.
     enum class Keeps : bool { for_now, for_good };
     void setLanguage(const std::string& language, Keeps keeps = Keeps::for_good);
+    sim::Speech speech() const { return sim::Speech(language_); }
     template <class... Values>
     QString say(sim::PatternFor<Values...> pattern, const Values&... values) const {
         return toQt(sim::Speech(language_)(pattern, values...));
@@ -163,24 +171,16 @@ private:
     void use(RecordingPtr recording, std::optional<core::Instant> time);
     void start(RecordingPtr recording, const std::string& name);
     void enterBranch(core::Instant time);
-    void findFollowed();
-    void light();
 
     Settings settings_;
     std::unique_ptr<Playback> playback_;
     sim::Branches branches_;
     sim::Viewer viewer_;
     Actor actor_;
-    std::string selected_;
+    std::unique_ptr<ui::Inspection> inspection_;
     std::string hovered_;
-    std::string followed_;
-    std::optional<sim::RecordId> followed_record_;
-    std::set<trace::MessageId> followed_messages_;
-    std::vector<sim::RecordInBatch> followed_batches_;
     EntityIds focus_;
     EntityIds kept_;  // in sight for the lesson's sake
-    EntityIds lit_;
-    std::size_t lit_place_ = SIZE_MAX;
     bool reveals_all_ = true;
     std::string language_ = "en";
     const sim::scene::Theme* theme_;

@@ -1,7 +1,7 @@
 #include "gui/panels/bytes_panel.h"
 
-#include "gui/engine/entity_ref.h"
 #include "gui/widgets/style.h"
+#include "sim/screen/inspector/entity_ref.h"
 
 #include <QTextBrowser>
 #include <QVBoxLayout>
@@ -105,7 +105,7 @@ void BytesPanel::showEvent(QShowEvent* event) {
 std::optional<BytesPanel::Asked> BytesPanel::wanted() const {
     if (!workspace_.isOpen()) return std::nullopt;
     const trace::NameTable& names = workspace_.recording().names();
-    const auto ref = parseEntity(workspace_.selected(), names);
+    const auto ref = ui::parseEntity(workspace_.selected(), names);
     if (!ref || ref->kind != sim::scene::EntityKind::record) return std::nullopt;
     const sim::ReplicaView* replica =
         workspace_.playback()->view().log_at(ref->partition, ref->node);

@@ -85,6 +85,28 @@ export interface Lesson {
   next?: { id: string, title: string }
 }
 
+export interface Cell { text?: string, tone?: string, action?: Request }
+export interface Row { cells: Cell[], action?: Request, tip?: string, parts?: Row[] }
+
+/** A part of a page, as in sim/screen/page/page.h. What is empty or false is omitted. */
+export interface Block {
+  kind: 'column' | 'row' | 'text' | 'button' | 'field' | 'filter' | 'toggle' | 'table' | 'article'
+  id?: string
+  text?: string
+  tone?: string
+  label?: string
+  value?: string
+  action?: Request
+  isOn?: boolean
+  isDisabled?: boolean
+  parts?: Block[]
+  style?: 'plain' | 'tree' | 'log' | 'history'
+  columns?: string[]
+  rows?: Row[]
+  /** How many rows of a log come before `rows`. */
+  omitted?: number
+}
+
 export interface ProblemDetails {
   headline: string
   check: string
@@ -169,6 +191,9 @@ export interface State {
   run?: Run
   /** The last step of the chosen problem that has happened. */
   step?: number
+  /** The open tab next to a document's stage, and its page. Empty: the problems. */
+  tab?: string
+  tabPage?: Block
   place?: Place
   answers?: string
 }
@@ -182,8 +207,6 @@ export interface Action {
   whyNot: string
   choices: { id: string, title: string }[]
 }
-
-export interface Question { check?: string, record?: string }
 
 /** What a command leaves for the page to do. */
 export interface Reply {
@@ -199,16 +222,6 @@ export interface Reply {
   /** For the document that `go` opens: show its editor, or the actions on this entity. */
   opens?: 'edit'
   actionsOf?: string
-}
-
-export interface Explanation {
-  summary: string
-  sections: {
-    title: string
-    sentences: { text: string, isDecisive: boolean, time?: string, event?: number }[]
-  }[]
-  others: { check: string, text: string }[]
-  text: string
 }
 
 export interface LessonCard {

@@ -3,6 +3,7 @@
 
 import { showSaving } from './actions.js'
 import type { App } from './app.js'
+import { BlockView } from './blocks.js'
 import type { Page } from './page.js'
 import { notify } from './dialogs.js'
 import { button, choice, fill, h } from './dom.js'
@@ -10,7 +11,7 @@ import { EditPanel } from './editing.js'
 import { keptDraft, storeDraft } from './kept_work.js'
 import { say } from './preferences.js'
 import { ProblemsPanel } from './problems.js'
-import type { Explanation, Place, Question, Run } from './protocol.js'
+import type { Block, Place, Request, Run } from './protocol.js'
 import { SearchPanel } from './search.js'
 import { Stage } from './stage.js'
 
@@ -23,7 +24,12 @@ export class RunPage implements Page {
   private readonly search: SearchPanel
   private readonly edit = button(say('Edit'), () => this.toggleEditor())
   private readonly about = h('div')
-  private readonly explanation = h('div', 'explanation')
+  private readonly explanation = new BlockView('explanation', request => this.ask(request))
+  private readonly tabs = new Map([
+    ['', say('Problems')], ['inspector', say('Inspector')], ['follow', say('Follow')], ['events', say('Events')],
+  ].map(([value, title]) => [value, button(title, () => void this.app.command({ do: 'tab', value }), 'flat')]))
+  private readonly results = h('div', { className: 'results', tabIndex: 0 })
+  private readonly inspection = new BlockView('inspection', request => void this.app.command(request))
   /** Of the run that `explanation` is about. */
   private hash = ''
   private text: string | null = null
@@ -32,14 +38,17 @@ export class RunPage implements Page {
 
   constructor(private readonly app: App) {
     this.stage = new Stage(app)
-    this.problems = new ProblemsPanel(app, check => void this.explain({ check }), () => this.search.open())
+    this.problems = new ProblemsPanel(app, check => void this.explain(check), () => this.search.open())
     this.editor = new EditPanel(app, () => this.stage.refresh())
     this.search = new SearchPanel(app)
     this.element = h('main', 'run', this.bar, this.editor.element, this.stage.element,
       this.search.element, this.stage.transport,
-      h('aside', { tabIndex: 0 }, this.problems.element, this.about, this.explanation))
-    this.stage.onState = ({ run, step }) => {
+      h('aside', '', h('div', 'tabs', ...this.tabs.values()), this.results, this.inspection.element))
+    this.results.append(this.problems.element, this.about, this.explanation.element)
+    this.showTab('')
+    this.stage.onState = ({ run, step, tab, tabPage }) => {
       if (run) this.show(run)
+      if (tab !== undefined) this.showTab(tab, tabPage)
       this.problems.markStep(step)
     }
   }
@@ -54,11 +63,19 @@ export class RunPage implements Page {
   }
 
   onKey(event: KeyboardEvent): boolean {
-    if (event.key === 'f' && (event.ctrlKey || event.metaKey)) {
-      void this.app.command({ do: 'press', entity: 'button:find' })
+    if (event.key === 'f') {
+      const finds = event.ctrlKey || event.metaKey
+      void this.app.command(finds ? { do: 'press', entity: 'button:find' } : { do: 'follow-selected' })
       return true
     }
     return this.stage.onKey(event)
+  }
+
+  private showTab(open: string, page?: Block): void {
+    for (const [name, tab] of this.tabs) tab.ariaCurrent = name === open ? 'true' : null
+    this.results.hidden = Boolean(page)
+    this.inspection.element.hidden = !page
+    if (page) this.inspection.show(page)
   }
 
   private show(run: Run): void {
@@ -84,7 +101,7 @@ export class RunPage implements Page {
       run.notice && h('p', 'error', run.notice),
       h('details', '', h('summary', '', say('Verdict: '), h('b', '', run.verdict)),
         h('pre', '', run.report)))
-    if (this.hash !== run.hash) fill(this.explanation)
+    if (this.hash !== run.hash) this.explanation.show({ kind: 'column' })
     if (!run.isView || !this.ownTitle) this.ownTitle = run.title
     if (this.hash && (this.hash !== run.hash || this.text !== run.text)) {
       this.app.keepDocument(this.ownTitle).catch(this.app.report)
@@ -104,32 +121,19 @@ export class RunPage implements Page {
     await this.app.go({ scenario, text, variant })
   }
 
-  private async explain(question: Question): Promise<void> {
+  private async explain(value: string): Promise<void> {
     try {
-      const found = await this.app.remote.call<Explanation>({ do: 'explain', ...question })
-      fill(this.explanation,
-        h('p', 'summary', found.summary),
-        ...found.sections.filter(({ sentences }) => sentences.length > 0).flatMap(section =>
-          [h('h2', '', section.title), ...section.sentences.map(one => this.sentence(one))]),
-        found.others.length > 0 && h('h2', '', say('Other findings')),
-        ...found.others.map(({ check, text }) =>
-          button(text, () => void this.explain({ check }), 'sentence')),
-        h('details', '', h('summary', '', say('As text, with Kafka’s logs')),
-          h('pre', '', found.text)))
-      this.explanation.scrollIntoView({ block: 'start' })
+      this.explanation.show(await this.app.remote.call<Block>({ do: 'explain', value }))
+      this.explanation.element.scrollIntoView({ block: 'start' })
     } catch (error) {
       this.app.report(error)
     }
   }
 
-  /** A sentence about an event goes to that event. */
-  private sentence(one: Explanation['sections'][number]['sentences'][number]): HTMLElement {
-    if (one.event === undefined) return h('p', 'sentence', one.text)
-    const onclick = () => {
-      void this.app.command({ do: 'press', entity: `event:${one.event}` })
-      this.stage.element.scrollIntoView({ block: 'nearest' })
-    }
-    return h('button', { className: one.isDecisive ? 'sentence decisive' : 'sentence', onclick },
-      one.time && h('small', '', one.time), one.text)
+  private ask(request: Request): void {
+    if (request.do === 'explain') return void this.explain(String(request.value ?? ''))
+    void this.app.command(request)
+    // On a phone, the stage is above what was clicked.
+    if (request.do === 'seek') this.stage.element.scrollIntoView({ block: 'nearest' })
   }
 }

@@ -11,16 +11,6 @@ using namespace Qt::StringLiterals;
 
 QString timeText(core::Instant time) { return toQt(sim::scene::clock_text(time)); }
 
-QString durationText(core::Duration duration) {
-    const auto in = [&](double unit, const QString& name) {
-        return QString::number(static_cast<double>(duration.ns) / unit, 'g', 3) + name;
-    };
-    const std::int64_t size = std::abs(duration.ns);
-    if (size >= 1'000'000'000) return in(1e9, u" s"_s);
-    if (size >= 1'000'000) return in(1e6, u" ms"_s);
-    return in(1e3, u" µs"_s);
-}
-
 std::optional<Place> parsePlace(const QString& text) {
     QString rest = text.trimmed();
     bool good = false;

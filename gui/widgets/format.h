@@ -13,8 +13,6 @@ namespace brokerscope::gui {
 
 /// `1.520 s`, as the timeline writes it.
 QString timeText(core::Instant time);
-/// `10 ms`, `1.5 s`, `250 µs`: in the greatest unit that needs no more than three digits.
-QString durationText(core::Duration duration);
 
 /// A place in a run as a person writes it.
 struct Place {

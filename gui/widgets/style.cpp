@@ -100,7 +100,7 @@ QAbstractItemView { background: {panel}; alternate-background-color: {panel}; co
     border: 0; selection-background-color: {selected}; selection-color: {ink}; }
 QTreeView::item, QListView::item { padding: 4px 8px; border: 0; }
 QTableView::item { padding: 0 8px; border: 0; }
-QTableView#life::item { padding: 4px 8px; }
+QTableView[wraps="true"]::item { padding: 4px 8px; }
 QTreeView::item:hover, QListView::item:hover, QTableView::item:hover { background: {hover}; }
 QTreeView::item:selected, QListView::item:selected, QTableView::item:selected
     { background: {selected}; color: {ink}; }

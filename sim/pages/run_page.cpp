@@ -2,12 +2,15 @@
 
 #include "core/base/hash.h"
 #include "sim/pages/document_commands.h"
+#include "sim/pages/inspection_tabs.h"
+#include "sim/pages/page_json.h"
 #include "sim/pages/problems_json.h"
-#include "sim/pages/reports.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/load.h"
 #include "sim/screen/document/text_edits.h"
+#include "sim/screen/files/opening.h"
 #include "sim/screen/playback/tracks_view.h"
+#include "sim/screen/results/explanation_page.h"
 #include "sim/session/stored_run.h"
 #include "sim/tell/report/report_text.h"
 
@@ -21,7 +24,8 @@ public:
         : context_(context),
           source_(std::move(source)),
           screen_(std::move(recording), context),
-          document_(screen_, context) {
+          document_(screen_, context),
+          tabs_(screen_, context) {
         screen_.viewer().set_document(true);
         if (!source_.text.empty())
             screen_.branches().set_document(
@@ -51,6 +55,7 @@ public:
         const bool has_tracks = !context_.is_slide && screen_.beside() == nullptr &&
                                 size.width >= narrow_width && size.height >= roomy;
         if (has_tracks) size.height -= TracksView::height;
+        tabs_.mark_stage();
         Frame frame = screen_.frame(size, bar_width);
         if (has_tracks)
             frame.panes.push_back({.at = {0, size.height},
@@ -59,6 +64,7 @@ public:
                                                               context_.say.language(),
                                                               {size.width, TracksView::height}})});
         if (context_.is_slide) return frame;
+        tabs_.add_to(frame.state, seconds);
         if (const auto step = problems().step_at(playhead.position().event))
             frame.state["step"] = *step;
         if (std::exchange(has_changed_, false)) frame.state["run"] = description();
@@ -67,7 +73,10 @@ public:
 
     Reply command(std::string_view name, const Json& request) override {
         if (name == "explain")
-            return explain_run(*screen_.recording(), variants(), request, context_);
+            return page_json(ui::explanation_page(
+                *screen_.recording(), request.value("value", ""), variants(),
+                context_.say.language(), context_.working(msg("Rerunning to find the cause…"))));
+        if (tabs_.command(name, request)) return Json::object();
         if (name == "look") {
             problems_.reset();
             tracked_.first.reset();
@@ -156,8 +165,7 @@ private:
     Problems& problems() {
         const RecordingPtr& run = screen_.recording();
         if (problems_ && problems_->recording() == run) return *problems_;
-        // A damaged trace has no verdict.
-        const bool is_whole = run->file() == nullptr || !run->file()->damage;
+        const bool is_whole = !ui::is_truncated(*run);
         return problems_.emplace(run, is_whole ? list_problems(*run, context_.say.language())
                                                : std::vector<ListedProblem>{});
     }
@@ -291,6 +299,7 @@ private:
     Source source_;
     RunScreen screen_;
     DocumentCommands document_;
+    InspectionTabs tabs_;
     std::optional<Problems> problems_;
     std::pair<RecordingPtr, std::string> tracked_;  // the run and the zoom that `tracks_` is for
     RunTracks tracks_;

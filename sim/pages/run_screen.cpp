@@ -78,8 +78,13 @@ void RunScreen::set_focus(Viewer::EntityIds focus, Viewer::EntityIds kept, bool 
     viewer_.find_focus_on_disk(*reel_, finds ? focus_ : Viewer::EntityIds{});
 }
 
+void RunScreen::set_marks(Viewer::EntityIds selected, Viewer::EntityIds lit) {
+    selected_ = std::move(selected);
+    lit_ = std::move(lit);
+}
+
 scene::Look RunScreen::look(scene::Size size) const {
-    return {*context_.theme, context_.say.language(), size, {}, focus_, {}, kept_};
+    return {*context_.theme, context_.say.language(), size, selected_, focus_, lit_, kept_};
 }
 
 Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {

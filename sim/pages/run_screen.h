@@ -54,6 +54,7 @@ public:
     void set_future(Future future) { future_ = future; }
     /// `finds`: the disk view shows how a record in `focus` is looked up.
     void set_focus(Viewer::EntityIds focus, Viewer::EntityIds kept, bool finds);
+    void set_marks(Viewer::EntityIds selected, Viewer::EntityIds lit);
 
     Frame frame(scene::Size size, double bar_width);
 
@@ -89,7 +90,7 @@ private:
     std::array<std::string, 2> titles_;
     std::size_t shown_side_ = 1;  // on a phone; the second run has the change that is asked about
     Future future_ = Future::shown;
-    Viewer::EntityIds focus_, kept_;
+    Viewer::EntityIds focus_, kept_, selected_, lit_;
     bool asks_for_record_ = false;  // else the text that is entered is looked up on the disk
     std::vector<FoundRecord> found_;
     std::optional<RunMarks> marks_;

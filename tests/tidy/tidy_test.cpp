@@ -93,11 +93,12 @@ TEST(Tidy, includes_follow_the_arrows) {
         EXPECT_TRUE(includes_of_rooms().contains(room)) << room << " is described and not there";
 }
 
-/// docs/architecture.md, "Three rules": what no table may allow.
+/// docs/architecture.md, "Four rules": what no table may allow.
 TEST(Tidy, world_judge_and_tellers_keep_apart) {
     const std::map<std::string, std::vector<std::string>> never = {
         {"core/", {"sim/", "gui/"}},
         {"sim/", {"gui/"}},
+        {"gui/", {"sim/judge/", "sim/search/", "sim/explain"}},
         {"sim/world/",
          {"sim/judge/", "sim/tell/", "sim/picture/", "sim/run", "sim/session", "sim/lessons"}},
         {"sim/judge/",

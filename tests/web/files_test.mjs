@@ -94,7 +94,7 @@ await runTests(site, {
     site.visit('#scenario=dup-lost-response', desktop, async page => {
       await page.locator('.cause').waitFor()
       await button(page, 'All reruns and Kafka’s logs').click()
-      await page.locator('.sentence', { hasText: 'to orders/0 at offset 3' }).click()
+      await page.locator('.explanation tr', { hasText: 'to orders/0 at offset 3' }).click()
       await page.locator('.event b', { hasText: '0.136 s' }).waitFor()
       await shoot(page, 'explain')
     }),

@@ -5,7 +5,6 @@
 #include "gui/panels/results/problems_panel.h"
 #include "gui/widgets/card_button.h"
 #include "gui/widgets/style.h"
-#include "sim/judge/view/records/program_account.h"
 #include "sim/picture/scene/timeline/timeline.h"
 #include "sim/screen/problems/problem_words.h"
 #include "sim/tell/report/account_text.h"
@@ -113,8 +112,8 @@ void ProblemsPanel::fill() {
     } else if (workspace_.isOpen()) {
         addParagraph(*column,
                      workspace_.say(job_ != 0 ? msg("Looking for problems…")
-                                    : isTruncated(workspace_.recording())
-                                        ? truncated_notice
+                                    : ui::is_truncated(workspace_.recording())
+                                        ? ui::truncated_notice
                                         : msg("Problems are listed when the run has ended.")),
                      u"quiet"_s);
     }
@@ -148,7 +147,7 @@ void ProblemsPanel::addDetails(QBoxLayout& column, const sim::ListedProblem& pro
     else if (card != nullptr)
         column.addWidget(card);
     addRecords(column);
-    if (problem.question.check == sim::crash_test_check) return;
+    if (!can_be_rerun(problem)) return;
     column.addWidget(panelButton(
         u"link"_s, workspace_.say("All reruns and Kafka's logs"),
         [this, check = toQt(problem.question.check)] { Q_EMIT explanationWanted(check); }));

@@ -1,16 +1,12 @@
 #pragma once
-// What the open run's settings promise and what they do not, with the setting that decides it, a
-// scenario in which a promise of that kind breaks, and what it costs here.
+// A window with the guarantees of the open run's settings.
 
-#include "gui/engine/workspace.h"
-
-#include <QDialog>
-
-class QTextBrowser;
+#include "gui/page/page_view.h"
 
 namespace brokerscope::gui {
 
-class PromisesPage : public QDialog {
+/// Shows itself in a dialog, which deletes it when it is closed.
+class PromisesPage : public PageView {
     Q_OBJECT
 public:
     PromisesPage(Workspace& workspace, QWidget* parent);
@@ -19,13 +15,8 @@ Q_SIGNALS:
     void scenarioWanted(const QString& id);
 
 private:
-    void refresh();
-    QString settings() const;
-    QString promises() const;
-    QString price() const;
-
-    Workspace& workspace_;
-    QTextBrowser* page_;
+    ui::Block describe() override;
+    void perform(const ui::Action& action) override;
 };
 
 }  // namespace brokerscope::gui

@@ -1,63 +1,50 @@
 #pragma once
-// What was promised and what came of it: each expectation with its value, and why. Shown only once
-// all is revealed, since a verdict tells the end.
+// The verdict of the open run, next to the explanation of one finding. Neither is shown while it
+// would give away the end of the run.
 
-#include "gui/engine/workspace.h"
+#include "gui/page/page_view.h"
 
-#include <QWidget>
+#include <QSplitter>
 
 #include <optional>
 #include <string>
 
-class QLabel;
-class QPushButton;
-class QStackedWidget;
-class QTableView;
-class QTextBrowser;
-class QUrl;
-
 namespace brokerscope::gui {
 
-class VerdictModel;
-
-class VerdictPanel : public QWidget {
+class ExplanationView : public PageView {
     Q_OBJECT
 public:
-    explicit VerdictPanel(Workspace& workspace, QWidget* parent = nullptr);
+    ExplanationView(Workspace& workspace, QWidget* parent);
 
-    /// Asks why `check` found something (empty: the first that did); the answer is told here.
-    void explain(const std::string& check = {});
-
-Q_SIGNALS:
-    /// The person wants to see everything now.
-    void revealWanted();
+    /// Empty: the most important finding.
+    void explain(const std::string& check);
 
 protected:
-    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
-    void retranslate();
-    void retheme();
-    void showVerdict();
-    void showReason();
-    void press(const QModelIndex& index);
-    void follow(const QUrl& link);
-    void tell();
+    ui::Block describe() override;
+    void perform(const ui::Action& action) override;
 
-    Workspace& workspace_;
-    VerdictModel* model_;
-    QStackedWidget* pages_;
-    QLabel* closed_;
-    QPushButton* reveal_;
-    QLabel* sentence_;
-    QLabel* account_;
-    QTableView* table_;
-    QLabel* reason_;
-    QTextBrowser* story_;
-    std::optional<sim::Explanation> explanation_;
     std::string check_;
-    std::string explained_in_;  // the language of explanation_
+    std::optional<ui::Block> page_;
     JobId job_ = 0;
+};
+
+class VerdictPanel : public QSplitter {
+    Q_OBJECT
+public:
+    VerdictPanel(Workspace& workspace, QWidget* parent);
+
+    void explain(const std::string& check) { explanation_->explain(check); }
+
+Q_SIGNALS:
+    /// The user wants to see the results now.
+    void revealWanted();
+
+private:
+    class Checks;
+    ExplanationView* explanation_;
 };
 
 }  // namespace brokerscope::gui

@@ -1,6 +1,9 @@
 #include "sim/screen/problems/postmortem.h"
 
+#include "core/base/assert.h"
 #include "core/base/shell_word.h"
+#include "sim/explain/recorded.h"
+#include "sim/explain/rerun/trial.h"
 #include "sim/explain/text/words.h"
 #include "sim/picture/export/page.h"
 #include "sim/picture/scene/camera.h"
@@ -114,6 +117,12 @@ stage::Options staging_of(const Incident& incident, const std::string& language)
 }
 
 }  // namespace
+
+Incident incident_of(const std::shared_ptr<const Recording>& run, const std::string& language) {
+    auto explained = explain(*run, {.language = language}, reruns_of(*run));
+    ASSERT(explained.has_value(), "only a question about a check or a record can fail");
+    return {run, *std::move(explained)};
+}
 
 std::string postmortem_markdown(const Incident& incident, std::string_view language) {
     const Speech say(language);

@@ -14,6 +14,9 @@ struct Incident {
     std::string replay = {};
 };
 
+/// Explains what matters most in `run`, with reruns.
+Incident incident_of(const std::shared_ptr<const Recording>& run, const std::string& language);
+
 std::string postmortem_markdown(const Incident& incident, std::string_view language);
 /// The same, with the stage at each step.
 std::string postmortem_html(const Incident& incident, std::string_view language,

@@ -1,5 +1,6 @@
 #include "sim/screen/problems/problem_words.h"
 
+#include "sim/judge/view/records/program_account.h"
 #include "sim/language/speech.h"
 #include "sim/picture/scene/record_label.h"
 #include "sim/tell/report/check_words.h"
@@ -13,6 +14,10 @@ std::string title_of(const ListedProblem& problem) {
     if (problem.question.check == "vacuous") return say("A fault had no effect");
     if (problem.count == 0) return problem.example;
     return violations_text(problem.question.check, problem.count, say.language());
+}
+
+bool can_be_rerun(const ListedProblem& problem) {
+    return problem.question.check != crash_test_check;
 }
 
 std::string as_on_cards(std::string text, const scenario::Scenario& scenario) {

@@ -1,7 +1,6 @@
 // Titles, ids and names from users are shown literally: never as HTML, never with a mnemonic.
 
 #include "gui/lesson/answer_button.h"
-#include "gui/models/inspector_model.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAction>
@@ -9,6 +8,7 @@
 #include <QLabel>
 #include <QTemporaryDir>
 #include <QTextDocumentFragment>
+#include <QTreeView>
 
 namespace brokerscope::gui {
 namespace {
@@ -65,7 +65,8 @@ TEST_F(LiteralText, a_tooltip_shows_markup_as_text) {
     openScenario();
     lines({"key End"});
     workspace.select("node:billing");
-    const InspectorModel model(workspace, nullptr);
+    lines({"key V", "key I"});
+    const QAbstractItemModel& model = *window.findChild<QTreeView*>(u"inspector"_s)->model();
     const QModelIndexList found = model.match(model.index(0, 1), Qt::DisplayRole, u"<b>team</b>"_s,
                                               1, Qt::MatchExactly | Qt::MatchRecursive);
     ASSERT_FALSE(found.isEmpty());

@@ -153,8 +153,6 @@ TEST_F(Saving, output_options_do_not_overwrite_the_script) {
 TEST_F(Saving, a_truncated_trace_has_a_banner_and_no_verdict) {
     const QString trace = savedTrace();
     const auto* banner = window.findChild<QLabel*>(u"truncated"_s);
-    const auto* checks = window.findChild<QTableView*>(u"verdict"_s)->model();
-    const auto* explanation = window.findChild<QTextBrowser*>(u"story"_s);
     ASSERT_NE(banner, nullptr);
     for (const bool truncated : {false, true}) {
         if (truncated) {
@@ -164,8 +162,10 @@ TEST_F(Saving, a_truncated_trace_has_a_banner_and_no_verdict) {
         window.revealAll();
         lines({"key End", "wait 5s"});
         EXPECT_EQ(banner->isVisible(), truncated);
-        EXPECT_EQ(checks->rowCount() == 0, truncated);
-        EXPECT_EQ(explanation->toPlainText().isEmpty(), truncated);
+        const auto* checks = window.findChild<QTableView*>(u"verdict"_s);
+        const auto* explanation = window.findChild<QTextBrowser*>(u"story"_s);
+        EXPECT_EQ(checks == nullptr || checks->model()->rowCount() == 0, truncated);
+        EXPECT_EQ(explanation == nullptr || explanation->toPlainText().isEmpty(), truncated);
         EXPECT_EQ(window.findChild<QAction*>(u"webPage"_s)->isEnabled(), !truncated);
     }
     lines({"refuse expectations", "open dup-lost-response"});

@@ -1,7 +1,7 @@
 // A click on a thing fills the inspector with what is true of it at the cursor.
 
-#include "gui/engine/entity_ref.h"
 #include "sim/picture/scene/membership.h"
+#include "sim/screen/inspector/entity_ref.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QTreeView>
@@ -38,7 +38,9 @@ protected:
     }
     const sim::ClusterView& view() { return workspace.playback()->view(); }
     std::string name(trace::Name known) { return std::string(view().names().text(known)); }
-    gui::EntityRef ref(const std::string& id) { return *gui::parseEntity(id, view().names()); }
+    sim::ui::EntityRef ref(const std::string& id) {
+        return *sim::ui::parseEntity(id, view().names());
+    }
 
     void node_is_true(const std::string& id) {
         const sim::NodeView& node = *view().node(ref(id).node);
@@ -56,7 +58,7 @@ protected:
         for (const sim::ConsumedView& read : view().consumed())
             if (read.node == node.name) {
                 const std::string row =
-                    "Position in " + gui::textOf(read.partition, view().names());
+                    "Position in " + sim::ui::textOf(read.partition, view().names());
                 EXPECT_EQ(rows[row], read.position ? fmt::format("{}", read.position->value) : "—");
             }
         if (id == "node:controller-1") controller_is_true(rows);
@@ -74,7 +76,7 @@ protected:
                     : fmt::format("broker-{}, epoch {}", partition.leader.value,
                                   partition.epoch.value);
             EXPECT_EQ(
-                rows["Partition leaders / " + gui::textOf(partition.partition, view().names())],
+                rows["Partition leaders / " + sim::ui::textOf(partition.partition, view().names())],
                 leader);
         }
     }
@@ -86,7 +88,7 @@ protected:
         EXPECT_EQ(rows["High watermark (HW)"], fmt::format("{}", replica.hw.value));
     }
     void record_is_true(const std::string& id) {
-        const gui::EntityRef record = ref(id);
+        const sim::ui::EntityRef record = ref(id);
         const sim::ReplicaView& replica = *view().log_at(record.partition, record.node);
         Rows rows = click(id);
         EXPECT_EQ(rows["Offset"], fmt::format("{}", record.offset.value));
@@ -103,7 +105,7 @@ protected:
         EXPECT_EQ(rows["Correlation ID"], fmt::format("{}", message->message.correlation_id));
     }
     void link_is_true(const std::string& id) {
-        const gui::EntityRef link = ref(id);
+        const sim::ui::EntityRef link = ref(id);
         const auto flying =
             std::ranges::count_if(view().in_flight(), [&](const sim::MessageView& message) {
                 const std::set<trace::Name> ends{message.message.from, message.message.to};
@@ -122,7 +124,7 @@ protected:
         EXPECT_EQ(rows["Members"], fmt::format("{}", group.members.size()));
         const sim::scene::Moment moment = workspace.playback()->moment();
         for (const sim::GroupPartitionView& owned : group.partitions) {
-            const std::string row = gui::textOf(owned.partition, view().names());
+            const std::string row = sim::ui::textOf(owned.partition, view().names());
             EXPECT_EQ(rows[row + " / Assigned to"], name(owned.assigned));
             EXPECT_EQ(rows[row + " / Committed"],
                       owned.committed ? fmt::format("{}", owned.committed->value) : "");

@@ -1,6 +1,7 @@
 #include "gui/app/options.h"
 
 #include "gui/widgets/format.h"
+#include "sim/screen/results/guarantees_page.h"
 
 #include <gtest/gtest.h>
 
@@ -42,9 +43,9 @@ TEST(Places, times_distances_and_events) {
 }
 
 TEST(Places, lengths_in_their_greatest_unit) {
-    EXPECT_EQ(gui::durationText(core::milliseconds(1500)), u"1.5 s"_s);
-    EXPECT_EQ(gui::durationText(core::milliseconds(10)), u"10 ms"_s);
-    EXPECT_EQ(gui::durationText(core::microseconds(250)), u"250 µs"_s);
+    EXPECT_EQ(sim::ui::rounded_duration(core::milliseconds(1500)), "1.5 s");
+    EXPECT_EQ(sim::ui::rounded_duration(core::milliseconds(10)), "10 ms");
+    EXPECT_EQ(sim::ui::rounded_duration(core::microseconds(250)), "250 µs");
 }
 
 }  // namespace brokerscope::tests

@@ -2,9 +2,9 @@
 
 #include "gui/app/ui_dump.h"
 #include "gui/lesson/lesson_panel.h"
-#include "gui/models/follow_model.h"
-#include "gui/models/verdict_model.h"
+#include "gui/page/table_view.h"
 #include "gui/panels/comparison.h"
+#include "sim/screen/results/verdict_page.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/paths.h"
 
@@ -27,6 +27,27 @@
 namespace brokerscope::tests {
 
 namespace trace = core::trace;
+
+namespace {
+
+/// The events of the rows in the Follow panel.
+std::vector<trace::EventId> history_in(const QWidget& window) {
+    const auto* life = window.findChild<gui::TableView*>(QStringLiteral("life"));
+    EXPECT_NE(life, nullptr);
+    std::vector<trace::EventId> events;
+    for (std::size_t row = 0; life != nullptr && row < life->table().size; ++row)
+        events.push_back(trace::EventId{life->table().row(row).action.number()});
+    return events;
+}
+
+std::vector<sim::ui::VerdictRow> verdict_in(const gui::Workspace& workspace) {
+    return sim::ui::verdict_rows(workspace.recording(), workspace.speech());
+}
+
+constexpr int found_column = 2;
+constexpr int result_column = 3;
+
+}  // namespace
 
 TEST(Story, keyboard_alone_plays_breaks_judges_and_exports) {
     const QTemporaryDir folder;
@@ -64,13 +85,8 @@ TEST(Story, the_life_of_a_record_is_whole_and_each_row_goes_there) {
     it.lines({"open dup-lost-response", "wait idle"});
     it.workspace.follow("shop/3");
     it.lines({"key V", "key F", "key End"});
-    const auto* life = it.window.findChild<QTableView*>(QStringLiteral("life"));
-    ASSERT_NE(life, nullptr);
     std::set<std::string> kinds;
-    std::vector<trace::EventId> events;
-    for (int row = 0; row < life->model()->rowCount(); ++row)
-        events.push_back(trace::EventId{
-            life->model()->index(row, 0).data(gui::FollowModel::event_id_role).toULongLong()});
+    const std::vector<trace::EventId> events = history_in(it.window);
     for (std::size_t row = 0; row < events.size(); ++row) {
         it.line(QStringLiteral("click row:life:%1").arg(row));
         gui::Playback& playback = *it.workspace.playback();
@@ -196,11 +212,11 @@ TEST(Story, a_row_of_the_verdict_goes_to_where_it_went_wrong) {
         const auto cell = [&](int column) {
             return verdict->model()->index(row, column).data().toString();
         };
-        EXPECT_FALSE(cell(gui::VerdictModel::found_column).isEmpty()) << row;
-        EXPECT_FALSE(cell(gui::VerdictModel::holds_column).isEmpty()) << row;
-        const trace::EventId event{
-            verdict->model()->index(row, 0).data(gui::VerdictModel::event_id_role).toULongLong()};
-        if (event.value == 0) continue;  // nothing to see: the check found nothing
+        EXPECT_FALSE(cell(found_column).isEmpty()) << row;
+        EXPECT_FALSE(cell(result_column).isEmpty()) << row;
+        const trace::EventId event =
+            verdict_in(it.workspace).at(static_cast<std::size_t>(row)).event;
+        if (event == trace::no_event) continue;  // nothing to see: the check found nothing
         ++witnessed;
         it.line(QStringLiteral("click row:verdict:%1").arg(row));
         EXPECT_EQ(it.workspace.playback()->position().event, event);
@@ -218,7 +234,8 @@ TEST(Story, the_verdict_shows_the_whole_reason_of_the_selected_row) {
     EXPECT_EQ(reason->text().toStdString(),
               "dup-log: Not guaranteed, because the producer is not idempotent (shop).");
     it.line(QStringLiteral("click row:verdict:%1").arg(verdict->model()->rowCount() - 1));
-    EXPECT_TRUE(reason->isHidden()) << "a count has no reason";
+    EXPECT_EQ(it.window.findChild<QLabel*>(QStringLiteral("reason")), nullptr)
+        << "a count has no reason";
 }
 
 TEST(Story, the_verdict_starts_with_the_account_and_the_named_guarantee) {
@@ -231,7 +248,7 @@ TEST(Story, the_verdict_starts_with_the_account_and_the_named_guarantee) {
     const QModelIndex first =
         it.window.findChild<QTableView*>(QStringLiteral("verdict"))->model()->index(0, 0);
     EXPECT_EQ(first.data().toString().toStdString(), "at-least-once");
-    EXPECT_FALSE(first.data(gui::VerdictModel::holds_role).toBool());
+    EXPECT_FALSE(verdict_in(it.workspace).front().holds);
 }
 
 TEST(Story, the_guarantees_page_agrees_with_the_verdict) {
@@ -253,21 +270,15 @@ TEST(Story, the_guarantees_page_agrees_with_the_verdict) {
 TEST(Story, what_an_unclean_election_cut_off_is_named_and_its_life_tells_it) {
     ScriptedWindow it;
     it.lines({"open repl-unclean-election", "wait idle", "key End", "key V", "key V"});
-    const auto* verdict = it.window.findChild<QTableView*>(QStringLiteral("verdict"));
-    QStringList lost;
-    for (int row = 0; row < verdict->model()->rowCount(); ++row) {
-        const QModelIndex index = verdict->model()->index(row, 0);
-        if (index.data(gui::VerdictModel::check_role).toString() == QStringLiteral("lost-acked"))
-            lost = index.data(gui::VerdictModel::records_role).toStringList();
-    }
-    ASSERT_EQ(lost.size(), 4);
-    it.workspace.follow(gui::fromQt(lost.front()));
+    std::vector<std::string> lost;
+    for (const sim::ui::VerdictRow& row : verdict_in(it.workspace))
+        if (row.check == "lost-acked") lost = row.records;
+    ASSERT_EQ(lost.size(), 4U);
+    it.line(gui::toQt("expect " + lost.front()));
+    it.workspace.follow(lost.front());
     it.lines({"key V", "key F"});
-    const auto* life = it.window.findChild<QTableView*>(QStringLiteral("life"));
     bool cut_off = false;
-    for (int row = 0; row < life->model()->rowCount(); ++row) {
-        const trace::EventId event{
-            life->model()->index(row, 0).data(gui::FollowModel::event_id_role).toULongLong()};
+    for (const trace::EventId event : history_in(it.window)) {
         gui::Playback& playback = *it.workspace.playback();
         playback.seek(event);
         cut_off |= std::holds_alternative<trace::LogTruncated>(

@@ -118,17 +118,5 @@ TEST(Engine, what_cannot_be_opened_says_why) {
     EXPECT_TRUE(why.contains(QStringLiteral("dup-lost-response"))) << fromQt(why);
 }
 
-TEST(Engine, a_finding_is_explained) {
-    Engine engine;
-    sim::Explanation told;
-    engine.explain(tests::recorded("dup-lost-response"), {}, [&](Answer<sim::Explanation> answer) {
-        ASSERT_TRUE(answer);
-        told = *answer;
-    });
-    ASSERT_TRUE(engine.waitUntilIdle());
-    EXPECT_FALSE(told.story.empty());
-    EXPECT_FALSE(told.prevention.empty());
-}
-
 }  // namespace
 }  // namespace brokerscope::gui

@@ -1,0 +1,21 @@
+#pragma once
+// The three pages that look into a run at its cursor, and what their controls do.
+
+#include "sim/screen/inspector/event_list.h"
+#include "sim/screen/inspector/followed_record.h"
+#include "sim/screen/inspector/inspector.h"
+
+namespace brokerscope::sim::ui {
+
+struct Inspection {
+    Inspector inspector;
+    FollowedRecord followed;
+    EventList events;
+
+    /// False: the action is for another page.
+    bool perform(const Action& action, Playhead& run);
+    /// Call it when another file has been opened.
+    void reset();
+};
+
+}  // namespace brokerscope::sim::ui

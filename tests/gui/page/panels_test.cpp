@@ -1,0 +1,88 @@
+#include "gui/page/table_view.h"
+#include "gui/panels/inspection_panels.h"
+#include "gui/panels/results/verdict_panel.h"
+#include "sim/screen/results/verdict_page.h"
+#include "tests/gui/page/open_workspace.h"
+
+#include <QAbstractItemModelTester>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTextBrowser>
+
+namespace brokerscope::gui {
+namespace {
+
+using Mode = QAbstractItemModelTester::FailureReportingMode;
+using Panels = tests::OpenWorkspace;
+
+TEST_F(Panels, a_life_grows_with_the_cursor) {
+    FollowPanel panel(workspace_, nullptr);
+    panel.show();
+    const auto life = [&] {
+        const auto* view = panel.findChild<TableView*>();
+        return view == nullptr ? ui::Table{} : view->table();
+    };
+    workspace_.follow("shop/1");
+    EXPECT_EQ(life().size, 0U);
+    std::size_t before = 0;
+    while (playback().stepForward() && !playback().atEnd()) {
+        EXPECT_GE(life().size, before);
+        before = life().size;
+        if (before > 0) {
+            EXPECT_LE(life().row(before - 1).action.number(), playback().position().event.value);
+        }
+    }
+    EXPECT_GT(before, 8U);
+    playback().toStart();
+    EXPECT_EQ(life().size, 0U);
+    workspace_.follow("nobody/1");
+    playback().toEnd();
+    EXPECT_EQ(life().size, 0U);
+}
+
+TEST_F(Panels, typing_survives_while_the_run_moves) {
+    FollowPanel panel(workspace_, nullptr);
+    panel.show();
+    workspace_.follow("shop/1");
+    auto* field = panel.findChild<QLineEdit*>();
+    field->setText(QStringLiteral(" shop/2"));
+    playback().toEnd();
+    ASSERT_EQ(panel.findChild<QLineEdit*>(), field);
+    Q_EMIT field->returnPressed();
+    EXPECT_EQ(workspace_.followed(), "shop/2");
+}
+
+TEST_F(Panels, a_verdict_is_told_only_when_all_is_revealed) {
+    workspace_.setRevealsAll(false);
+    VerdictPanel panel(workspace_, nullptr);
+    panel.show();
+    ASSERT_TRUE(workspace_.engine().waitUntilIdle());
+    EXPECT_EQ(panel.findChild<TableView*>(), nullptr);
+    EXPECT_EQ(panel.findChild<QLabel*>(QStringLiteral("sentence")), nullptr);
+    EXPECT_EQ(panel.findChild<QTextBrowser*>(), nullptr);
+    workspace_.setRevealsAll(true);
+    QAbstractItemModel* model = panel.findChild<TableView*>()->model();
+    const QAbstractItemModelTester tester(model, Mode::Fatal);
+    ASSERT_GT(model->rowCount(), 0);
+    EXPECT_FALSE(panel.findChild<QLabel*>(QStringLiteral("sentence"))->text().isEmpty());
+    bool witnessed = false;
+    for (const ui::VerdictRow& row : ui::verdict_rows(workspace_.recording(), workspace_.speech()))
+        witnessed = witnessed || row.event != trace::no_event;
+    EXPECT_TRUE(witnessed);
+}
+
+TEST_F(Panels, a_finding_is_explained_and_its_times_are_links) {
+    VerdictPanel panel(workspace_, nullptr);
+    panel.show();
+    ASSERT_TRUE(workspace_.engine().waitUntilIdle());
+    auto* story = panel.findChild<QTextBrowser*>();
+    ASSERT_NE(story, nullptr);
+    EXPECT_TRUE(story->toPlainText().contains(QStringLiteral("What happened")));
+    EXPECT_TRUE(story->toPlainText().contains(QStringLiteral("Changes that were tried")));
+    EXPECT_TRUE(playback().atStart());
+    Q_EMIT story->anchorClicked(QUrl(QStringLiteral("link:1")));
+    EXPECT_FALSE(playback().atStart());
+}
+
+}  // namespace
+}  // namespace brokerscope::gui
