@@ -231,8 +231,9 @@ int export_picture(const ExportOptions& options) {
 int export_postmortem(const Common& common, const ExportOptions& options) {
     auto run = explain_choice(common, options.choice, {.language = common.language});
     if (!run) return run.error();
-    const Incident incident{run->recording, std::move(run->explanation),
-                            run->is_from_trace ? options.choice.command_line("replay") : ""};
+    const ExplainedIncident incident{
+        run->recording, std::move(run->explanation),
+        run->is_from_trace ? options.choice.command_line("replay") : ""};
     if (options.to == "markdown")
         return write_whole(
             sealed(postmortem_markdown(incident, common.language), OutputKind::postmortem),

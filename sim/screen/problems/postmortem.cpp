@@ -69,7 +69,7 @@ void add_cause(const Explanation& explanation, const Speech& say, StillPage& pag
     page.list(reasons);
 }
 
-void add_replay(const Incident& incident, const Speech& say, StillPage& page) {
+void add_replay(const ExplainedIncident& incident, const Speech& say, StillPage& page) {
     const Recording& run = *incident.recording;
     const scenario::Scenario whole = with_acts(run.scenario());
     page.heading(2, say("Scenario"));
@@ -91,7 +91,7 @@ std::string postmortem_title(const Explanation& explanation) {
 }
 
 /// The first lines are the whole answer, for those who read no further.
-void write_postmortem(const Incident& incident, const Speech& say, StillPage& page,
+void write_postmortem(const ExplainedIncident& incident, const Speech& say, StillPage& page,
                       const std::function<void()>& add_timeline) {
     const Explanation& explanation = incident.explanation;
     const PlainAnswer& answer = explanation.answer;
@@ -108,7 +108,7 @@ void write_postmortem(const Incident& incident, const Speech& say, StillPage& pa
 }
 
 /// As the Problems panel shows the first problem.
-stage::Options staging_of(const Incident& incident, const std::string& language) {
+stage::Options staging_of(const ExplainedIncident& incident, const std::string& language) {
     Problems problems(incident.recording, list_problems(*incident.recording, language));
     if (problems.list().empty()) return {.program = incident.recording->program()};
     problems.choose(0);
@@ -118,13 +118,14 @@ stage::Options staging_of(const Incident& incident, const std::string& language)
 
 }  // namespace
 
-Incident incident_of(const std::shared_ptr<const Recording>& run, const std::string& language) {
+ExplainedIncident incident_of(const std::shared_ptr<const Recording>& run,
+                              const std::string& language) {
     auto explained = explain(*run, {.language = language}, reruns_of(*run));
     ASSERT(explained.has_value(), "only a question about a check or a record can fail");
     return {run, *std::move(explained)};
 }
 
-std::string postmortem_markdown(const Incident& incident, std::string_view language) {
+std::string postmortem_markdown(const ExplainedIncident& incident, std::string_view language) {
     const Speech say(language);
     MarkdownPage page(language);
     write_postmortem(incident, say, page, [&] {
@@ -136,7 +137,7 @@ std::string postmortem_markdown(const Incident& incident, std::string_view langu
     return page.text();
 }
 
-std::string postmortem_html(const Incident& incident, std::string_view language,
+std::string postmortem_html(const ExplainedIncident& incident, std::string_view language,
                             const scene::Theme& theme) {
     const Speech say(language);
     const Recording& run = *incident.recording;

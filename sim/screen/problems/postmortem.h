@@ -7,7 +7,7 @@
 
 namespace brokerscope::sim {
 
-struct Incident {
+struct ExplainedIncident {
     std::shared_ptr<const Recording> recording;
     Explanation explanation;
     /// The command that replays its trace file. Empty: it is replayed from its scenario.
@@ -15,11 +15,12 @@ struct Incident {
 };
 
 /// Explains what matters most in `run`, with reruns.
-Incident incident_of(const std::shared_ptr<const Recording>& run, const std::string& language);
+ExplainedIncident incident_of(const std::shared_ptr<const Recording>& run,
+                              const std::string& language);
 
-std::string postmortem_markdown(const Incident& incident, std::string_view language);
+std::string postmortem_markdown(const ExplainedIncident& incident, std::string_view language);
 /// The same, with the stage at each step.
-std::string postmortem_html(const Incident& incident, std::string_view language,
+std::string postmortem_html(const ExplainedIncident& incident, std::string_view language,
                             const scene::Theme& theme);
 
 }  // namespace brokerscope::sim
