@@ -268,6 +268,7 @@ private:
                                                   ? one.name
                                                   : std::string(one.title.in(language))}});
         Json listed = problems_json(problems(), language);
+        if (ui::is_truncated(run)) listed["account"] = Json::array();
         if (fixed_.first == screen_.recording()) listed["applied"] = fixed_.second;
         const auto& document = screen_.branches().current().document;
         return {
