@@ -276,7 +276,6 @@ void MainWindow::addFileCommands() {
 
     add(file, u"open"_s, msg("Open…"), {Qt::CTRL | Qt::Key_O}, [this] { openFile(); });
     const auto save_as = [this](bool web_page) {
-        lesson_->noteRevealed();
         auto* dialog = new ExportDialog(
             workspace_, *world_,
             {.whole = [this](double scale) { return pictureOf(*this, scale); },
@@ -289,22 +288,21 @@ void MainWindow::addFileCommands() {
         dialog->open();
     };
     add(file, u"export"_s, msg("Export image…"), {Qt::CTRL | Qt::Key_E},
-        [save_as] { save_as(false); },
+        [this, save_as] { lesson_->askToReveal([save_as] { save_as(false); }); },
         {.enabled = [this] { return open() || sandbox() != nullptr; }});
     add(file, u"webPage"_s, msg("Export web page…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_E},
-        [save_as] { save_as(true); },
+        [this, save_as] { lesson_->askToReveal([save_as] { save_as(true); }); },
         // The page would present a truncated trace as a complete run.
         {.enabled = [this] {
             return sandbox() != nullptr || (open() && !ui::is_truncated(workspace_.recording()));
         }});
-    add(file, u"film"_s, msg("Export video…"), {},
-        [this] {
-            lesson_->noteRevealed();
-            auto* dialog = new FilmDialog(workspace_, *world_, openTitle(), this);
-            connect(dialog, &FilmDialog::written, this,
-                    [this](const QString& path) { say(workspace_.say("Saved: {}", path)); });
-            dialog->open();
-        },
+    const auto film = [this] {
+        auto* dialog = new FilmDialog(workspace_, *world_, openTitle(), this);
+        connect(dialog, &FilmDialog::written, this,
+                [this](const QString& path) { say(workspace_.say("Saved: {}", path)); });
+        dialog->open();
+    };
+    add(file, u"film"_s, msg("Export video…"), {}, [this, film] { lesson_->askToReveal(film); },
         {.enabled = [this] { return open(); }, .needs_trace = true});
     add(help, u"palette"_s, msg("Command palette…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
         [this] { (new CommandPalette(workspace_, commands_, this))->open(); });

@@ -101,12 +101,12 @@ TEST_F(DoorsTest, whatever_shows_the_future_of_an_open_question_counts_as_reveal
         line(toQt(std::string("lesson ") + id));
         lines({"wait paused", "click button:goOn"});
         window.findChild<QAction*>(toQt(command))->trigger();
-        if (command == std::string_view("share")) {
+        if (command != std::string_view("reveal")) {
             EXPECT_FALSE(window.lesson().progress().lessons.at(id).steps.at(1).revealed);
             window.findChild<QMessageBox*>()->findChild<QAbstractButton*>(toQt("reveal"))->click();
         }
         EXPECT_TRUE(window.lesson().progress().lessons.at(id).steps.at(1).revealed) << command;
-        for (QDialog* dialog : window.findChildren<QDialog*>()) dialog->reject();
+        for (QDialog* dialog : window.findChildren<QDialog*>()) delete dialog;
     }
 }
 
