@@ -134,6 +134,7 @@ struct PlayedSandbox {
         const std::set<std::string> names = names_in(screen.sandbox().run().scenario());
         for (int i = 0; i < seconds * 60; ++i) {
             screen.advance(frame_seconds);
+            screen.take_inquiry("en");  // until a host does, the screen asks for more frames
             const DrawList frame = screen.frame(scene::light_theme(), "en", stage_size);
             ASSERT_LE(watcher.longest_way(frame), way_max) << screen.sandbox().now().ns;
             if (look) look(frame);
