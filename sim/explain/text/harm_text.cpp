@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/explain/remedy/remedies.h"
 #include "sim/language/plural.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/tell/report/account_text.h"
