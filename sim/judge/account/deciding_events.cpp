@@ -183,7 +183,7 @@ trace::EventId DecidingEvents::passed_after(const Scope& scope, Skip skip,
     const PositionReset& last = progress.resets.back();
     const Reading& tail = evidence_.written(skip.partition).back();
     const bool has_resumed = progress.polled.empty() || progress.polled.back().event < last.event;
-    const bool is_in_range = scope.rule.is_share || last.to <= tail.offset + tail.count;
+    const bool is_in_range = last.to <= tail.offset + tail.count;
     return has_resumed && is_in_range && last.to > skip.found->offset
                ? std::max(written, last.event)
                : trace::no_event;
@@ -207,7 +207,8 @@ DecidingEvents::Decision DecidingEvents::skipped(const Scope& scope, RecordEnd e
             decision.event = std::min(decision.event, reset.event);
             break;
         }
-        if (evidence_.is_ongoing())
+        // A share group never comes back to an offset that it has finished.
+        if (evidence_.is_ongoing() && !scope.rule.is_share)
             decision.event = passed_after(scope, skip, written);
         else if (decision.event < written)
             decision.event = written;

@@ -80,6 +80,15 @@ TEST(SandboxScore, equals_the_account_once_it_has_settled) {
     EXPECT_GT(harmed, 3);
 }
 
+TEST(SandboxScore, counts_records_that_a_share_group_skips_at_reused_offsets) {
+    const Sandbox sandbox = settled_sandbox(1033);
+    const auto saved =
+        sim::Recording::make(sim::scenario::load(sandbox.scenario_text(), "saved.yaml").value());
+    ASSERT_GT(saved->report().account.front().count(sim::RecordClass::skipped), 0);
+    EXPECT_EQ(sandbox.account().scores()[Score::lost],
+              sim::count_harm(saved->harms(), core::trace::EventId{UINT64_MAX - 1}).lost);
+}
+
 // A producer that has only just come back, or is blocked in send(), still has records to make up
 // for. So each step leaves it the time to catch up.
 TEST(SandboxScore, has_the_records_of_the_saved_file_even_if_a_producer_is_down) {
