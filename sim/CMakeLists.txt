@@ -12,8 +12,8 @@ foreach(module
         explain/rerun explain/remedy explain search/generate search/sweep
         search/fault_search audit/units audit
         serve/security serve/data audit/snapshot serve crash_test
-        screen/actions screen/playback screen/problems screen/document screen/viewer screen/search
-        screen/page screen/inspector screen/files screen/results
+        screen/actions screen/playback screen/problems screen/document screen/viewer screen/page
+        screen/search screen/inspector screen/files screen/results
         lessons/model lessons/challenge lessons/play
         lessons/publish lessons/lint screen/sandbox/model screen/sandbox/screen
         pages cli/bench cli)

@@ -114,6 +114,8 @@ void MainWindow::connectDocuments() {
     world_->setIsDocument([this] { return isDocument(); });
     connect(world_, &WorldPanel::findWanted, this, &MainWindow::findRecord);
     connect(problems_, &ProblemsPanel::searchWanted, this, &MainWindow::searchFaults);
+    connect(problems_, &ProblemsPanel::prolongWanted, this,
+            [this] { asDocument([this] { prolong(); }); });
     const auto show_first = [this] {
         showSide(Side::problems);
         problems_->goToFirst();

@@ -5,6 +5,7 @@
 #include "gui/page/table_view.h"
 #include "gui/page/tree_view.h"
 #include "gui/widgets/card_button.h"
+#include "gui/widgets/choice_box.h"
 #include "gui/widgets/style.h"
 
 #include <QApplication>
@@ -12,7 +13,9 @@
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QProgressBar>
 #include <QScrollArea>
+#include <QScrollBar>
 
 #include <algorithm>
 #include <utility>
@@ -51,6 +54,51 @@ QLabel* makeParagraph(QWidget* parent) {
     return label;
 }
 
+/// A button whose text wraps. An entry has a second label in its margin.
+QPushButton* makeLine(const ui::Block& block, QWidget* parent) {
+    auto* button = new CardButton({}, u"row"_s, parent);
+    auto* line = new QHBoxLayout(button);
+    line->setContentsMargins(grid, grid / 2, grid, grid / 2);
+    if (block.kind == BlockKind::entry) {
+        button->setCheckable(true);
+        QLabel* margin = wrapped({}, u"quiet"_s, button);
+        margin->setWordWrap(false);
+        margin->setAlignment(Qt::AlignRight | Qt::AlignTop);
+        line->addWidget(margin);
+    }
+    QLabel* words = wrapped({}, {}, button);
+    words->setProperty("tone", toQt(name_of(block.tone)));
+    line->addWidget(words, 1);
+    return button;
+}
+
+void updateLine(CardButton& button, const ui::Block& block) {
+    const QList<QLabel*> labels = button.findChildren<QLabel*>();
+    const bool is_closed = block.kind == BlockKind::fold && !block.is_on;
+    labels.back()->setText((is_closed ? u"› "_s : QString()) + toQt(block.text));
+    button.setChecked(block.is_on);
+    if (block.kind != BlockKind::entry) return;
+    QLabel* margin = labels.front();
+    margin->setText(toQt(block.label));
+    margin->setMinimumWidth(0);
+    margin->setMinimumWidth(std::max(7 * grid, margin->sizeHint().width()));
+}
+
+void updateChoice(QComboBox& box, const std::vector<ui::Block>& options, int chosen) {
+    while (box.count() > std::ssize(options)) box.removeItem(box.count() - 1);
+    for (int i = 0; const ui::Block& option : options) {
+        if (i == box.count()) box.addItem(toQt(option.text));
+        if (box.itemText(i) != toQt(option.text)) box.setItemText(i, toQt(option.text));
+        ++i;
+    }
+    if (box.currentIndex() != chosen) box.setCurrentIndex(chosen);
+}
+
+QString spokenName(const ui::Block& block) {
+    if (block.kind == BlockKind::entry) return toQt(block.label + " " + block.text);
+    return toQt(block.kind == BlockKind::fold ? block.text : block.label);
+}
+
 }  // namespace
 
 /// A child of its widget, so that it lives as long as the widget's signals can reach it.
@@ -62,26 +110,6 @@ struct PageView::Node : QObject {
     bool fits(const ui::Block& other) const {
         return block.kind == other.kind && block.id == other.id && block.tone == other.tone &&
                block.table.style == other.table.style;
-    }
-
-    void arrange() {
-        auto* layout = static_cast<QBoxLayout*>(widget->layout());
-        const bool is_row = block.kind == BlockKind::row;
-        while (const QLayoutItem* item = layout->takeAt(0)) delete item;
-        bool is_filled = false;
-        for (Node* part : parts) {
-            const bool fills =
-                is_row ? part == parts.front() && fillsRow(part->block) : fillsPage(part->block);
-            is_filled |= fills;
-            if (auto* label = qobject_cast<QLabel*>(part->widget)) {
-                label->setWordWrap(fills || !is_row);
-                label->setContentsMargins(is_row ? 0 : grid, 0, is_row ? 0 : grid, 0);
-            }
-            layout->addWidget(part->widget, fills ? 1 : 0);
-            part->widget->raise();  // screen readers follow the order of the children
-            part->widget->show();
-        }
-        if (!is_filled) layout->addStretch();
     }
 
     void chainTabs(QWidget*& previous) const {
@@ -100,6 +128,8 @@ PageView::PageView(Workspace& workspace, QWidget* parent)
       root_(makeNode({}, scroll_)) {
     root_->widget->setObjectName(u"blocks"_s);
     root_->widget->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    root_->widget->layout()->setContentsMargins(grid, grid, grid, grid / 2);
+    root_->widget->layout()->setSpacing(grid * 3 / 4);
     scroll_->setWidget(root_->widget);
     scroll_->setWidgetResizable(true);
     scroll_->setFrameShape(QFrame::NoFrame);
@@ -125,17 +155,38 @@ void PageView::showEvent(QShowEvent* event) {
     refresh();
 }
 
+void PageView::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    // In a low window, the other blocks need the space.
+    const bool is_tall = height() >= 64 * grid;
+    if (std::exchange(pins_cards_, is_tall) != is_tall) arrange(*root_);
+}
+
 void PageView::restyle() {
     const sim::scene::Theme& theme = workspace_.theme();
-    setStyleSheet(
-        uR"(
+    const auto color = [](sim::scene::Colour colour) { return colourOf(colour).name(); };
+    const auto pixels = [](double size) { return QString::number(qRound(size)); };
+    setStyleSheet(cardStyleOf(theme) +
+                  uR"(
 QScrollArea, QFrame#blocks { background: %1; }
 QTextBrowser { padding: 4px; }
 QLabel[tone="title"] { font-weight: bold; }
 QLabel[tone="quiet"] { color: %2; font-size: %3px; }
+QLabel[tone="good"] { color: %4; font-weight: bold; }
+QLabel[tone="harm"] { color: %5; font-weight: bold; font-size: %6px; }
 QPushButton[tone="flat"]:!focus { border-color: transparent; }
-)"_s.arg(colourOf(theme.panel).name(), colourOf(theme.quiet).name(),
-         QString::number(qRound(std::max(12.0, theme.small)))));
+QPushButton[tone="primary"] { background: %7; color: %1; font-weight: bold; }
+QPushButton[tone="link"] { color: %8; padding: 2px 8px; text-align: left; }
+QPushButton[tone="link"]:!focus { border-color: transparent; }
+QPushButton[kind="row"]:checked { background: %9; }
+QPushButton[kind="small"] { padding: 2px 6px; }
+QFrame[kind="pageCard"] { background: %10; border: 1px solid %11; border-radius: 8px; margin: 4px; }
+QTableView QPushButton { color: %5; background: %12; font-weight: bold; padding: 0; }
+QTableView QPushButton:!focus { border-color: %5; }
+)"_s.arg(color(theme.panel), color(theme.quiet), pixels(std::max(12.0, theme.small)),
+                  color(theme.good), color(theme.violation), pixels(theme.text), color(theme.ink),
+                  accentOf(theme).name(), color(theme.attention_tint), color(theme.ground),
+                  hairlineOf(theme).name(), color(theme.harm_tint)));
 }
 
 void PageView::refresh() {
@@ -146,6 +197,8 @@ void PageView::refresh() {
         focus != nullptr && isAncestorOf(focus) ? focus->objectName() : QString();
     is_updating_ = true;
     updateParts(*root_, std::move(page.parts));
+    if (std::exchange(root_->block.value, page.value) != page.value)
+        scroll_->verticalScrollBar()->setValue(0);
     is_updating_ = false;
     if (!std::exchange(has_new_parts_, false)) return;
     QWidget* previous = nullptr;
@@ -165,11 +218,13 @@ void PageView::ask(ui::Action action) {  // NOLINT(performance-unnecessary-value
 
 PageView::Node* PageView::makeNode(const ui::Block& block, QWidget* parent) {
     auto* node = new Node;
-    node->block = {.kind = block.kind, .table = {.style = block.table.style}};
+    node->block = {.kind = block.kind, .tone = block.tone, .table = {.style = block.table.style}};
     node->widget = makeWidget(*node, parent);
     node->setParent(node->widget);
     node->widget->setObjectName(toQt(block.id));
     node->widget->setProperty("tone", toQt(name_of(block.tone)));
+    if (qobject_cast<QGridLayout*>(parent->layout()) != nullptr)
+        node->widget->setProperty("kind", u"small"_s);
     if (fillsPage(block)) {
         // Its own size hint would make the page scroll.
         node->widget->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
@@ -184,14 +239,38 @@ QWidget* PageView::makeWidget(Node& node, QWidget* parent) {
     };
     const auto relay = [this](const ui::Action& action) { ask(action); };
     switch (node.block.kind) {
-        case BlockKind::column:
-            return makeBox(QBoxLayout::TopToBottom, {grid, grid, grid, grid / 2}, grid * 3 / 4,
-                           parent);
+        case BlockKind::column: return makeBox(QBoxLayout::TopToBottom, {}, 0, parent);
         case BlockKind::row:
             return makeBox(QBoxLayout::LeftToRight, {grid, 0, grid, 0}, grid, parent);
+        case BlockKind::grid: {
+            auto* box = new QFrame(parent);
+            (new QGridLayout(box))->setContentsMargins(grid, 0, grid, 0);
+            return box;
+        }
+        case BlockKind::card: {
+            QWidget* card = makeBox(QBoxLayout::TopToBottom, {grid / 2, grid, grid / 2, grid},
+                                    grid / 2, parent);
+            card->setProperty("kind", u"pageCard"_s);
+            return card;
+        }
+        case BlockKind::progress: {
+            auto* bar = new QProgressBar(parent);
+            bar->setTextVisible(false);
+            return bar;
+        }
+        case BlockKind::choice: {
+            auto* box = new ChoiceBox(parent);
+            box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+            connect(box, &QComboBox::currentIndexChanged, &node,
+                    [=](int index) { send(QString::number(index)); });
+            return box;
+        }
         case BlockKind::text: return makeParagraph(parent);
+        case BlockKind::fold:
+        case BlockKind::entry:
         case BlockKind::button: {
-            auto* button = new QPushButton(parent);
+            auto* button = node.block.kind == BlockKind::button ? new QPushButton(parent)
+                                                                : makeLine(node.block, parent);
             connect(button, &QPushButton::clicked, &node,
                     [this, &node] { ask(node.block.action); });
             return button;
@@ -228,9 +307,18 @@ void PageView::updateNode(Node& node, ui::Block block) {
     node.block = std::move(block);
     const ui::Block& now = node.block;
     widget->setEnabled(now.is_enabled);
-    if (widget->accessibleName() != toQt(now.label)) widget->setAccessibleName(toQt(now.label));
+    if (widget->accessibleName() != spokenName(now)) widget->setAccessibleName(spokenName(now));
     if (auto* label = qobject_cast<QLabel*>(widget)) {
         label->setText(text);
+    } else if (auto* line = qobject_cast<CardButton*>(widget)) {
+        if (now.kind == BlockKind::entry && now.is_on && !line->isChecked() && line->isVisible())
+            scroll_->ensureWidgetVisible(line, 0, 0);
+        updateLine(*line, now);
+    } else if (auto* box = qobject_cast<QComboBox*>(widget)) {
+        updateChoice(*box, parts, toQt(now.value).toInt());
+    } else if (auto* bar = qobject_cast<QProgressBar*>(widget)) {
+        bar->setRange(0, now.value.empty() ? 0 : 1000);
+        bar->setValue(toQt(now.value).toInt());
     } else if (auto* button = qobject_cast<QAbstractButton*>(widget)) {
         button->setText(literalMenuText(text));
         button->setToolTip(literalToolTip(toQt(now.label)));
@@ -265,8 +353,41 @@ void PageView::updateParts(Node& node, std::vector<ui::Block> blocks) {
         old->widget->setParent(nullptr);
         old->widget->deleteLater();  // its own signal may have caused this update
     }
-    node.arrange();
+    arrange(node);
     has_new_parts_ = true;
+}
+
+void PageView::arrange(Node& node) {
+    constexpr int grid_columns = 2;
+    QLayout* layout = node.widget->layout();
+    auto* box = qobject_cast<QBoxLayout*>(layout);
+    const bool is_row = node.block.kind == BlockKind::row;
+    while (const QLayoutItem* item = layout->takeAt(0)) delete item;
+    bool is_filled = false;
+    for (const Node* part : node.parts) {
+        QWidget* widget = part->widget;
+        const bool fills =
+            is_row ? part == node.parts.front() && fillsRow(part->block) : fillsPage(part->block);
+        is_filled |= fills;
+        if (auto* label = qobject_cast<QLabel*>(widget)) {
+            label->setWordWrap(fills || !is_row);
+            label->setContentsMargins(is_row ? 0 : grid, 0, is_row ? 0 : grid, 0);
+        }
+        if (box == nullptr) {
+            const int index = layout->count();
+            widget->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+            static_cast<QGridLayout*>(layout)->addWidget(widget, index / grid_columns,
+                                                         index % grid_columns);
+        } else if (part->block.kind == BlockKind::card && pins_cards_) {
+            this->layout()->removeWidget(widget);
+            this->layout()->addWidget(widget);
+        } else {
+            box->addWidget(widget, fills ? 1 : 0);
+        }
+        widget->raise();  // screen readers follow the order of the children
+        widget->show();
+    }
+    if (!is_filled && (is_row || &node == root_)) box->addStretch();
 }
 
 }  // namespace brokerscope::gui

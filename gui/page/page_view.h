@@ -29,6 +29,7 @@ protected:
     /// Another file, branch, language or theme refreshes every page.
     void refreshOn(std::initializer_list<void (Workspace::*)()> changes);
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
     Workspace& workspace_;
 
@@ -38,11 +39,13 @@ private:
     QWidget* makeWidget(Node& node, QWidget* parent);
     void updateNode(Node& node, ui::Block block);
     void updateParts(Node& node, std::vector<ui::Block> blocks);
+    void arrange(Node& node);
     void ask(ui::Action action);
     void restyle();
 
     QScrollArea* scroll_;
     Node* root_;
+    bool pins_cards_ = false;
     bool is_updating_ = false;
     bool has_new_parts_ = false;
 };

@@ -1,10 +1,12 @@
 #include "gui/page/table_view.h"
 
+#include "gui/engine/literal_text.h"
 #include "gui/widgets/style.h"
 #include "gui/widgets/tables.h"
 
 #include <QEvent>
 #include <QHeaderView>
+#include <QPushButton>
 #include <QTextDocument>
 
 #include <algorithm>
@@ -58,8 +60,12 @@ public:
         // As rich text, a long tip wraps.
         if (role == Qt::ToolTipRole && !row.tip.empty())
             return Qt::convertFromPlainText(toQt(row.tip), Qt::WhiteSpaceNormal);
-        if (role == Qt::ForegroundRole && cell.tone == ui::Tone::harm)
-            return colourOf(theme_->violation);
+        if (role == Qt::TextAlignmentRole && table_.style == TableStyle::matrix &&
+            index.column() > 0)
+            return static_cast<int>(Qt::AlignCenter);
+        if (role != Qt::ForegroundRole) return {};
+        if (cell.tone == ui::Tone::harm) return colourOf(theme_->violation);
+        if (cell.tone == ui::Tone::quiet) return colourOf(theme_->quiet);
         return {};
     }
 
@@ -83,6 +89,13 @@ TableView::TableView(TableStyle look, std::function<void(const ui::Action&)> ask
     prepareTable(*this, {});
     setWordWrap(look == TableStyle::history);
     setProperty("wraps", wordWrap());
+    if (look == TableStyle::matrix) {
+        setSelectionMode(NoSelection);
+        horizontalHeader()->setDefaultAlignment(Qt::AlignCenter);
+        horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+        setStyleSheet(
+            QStringLiteral("QTableView::item { padding: 0; } QHeaderView::section { border: 0; }"));
+    }
     const auto choose = [this](const QModelIndex& index) {
         if (index.isValid() && index.row() < model_->rowCount())
             ask_(model_->rowAt(index.row()).action);
@@ -118,9 +131,37 @@ void TableView::display(const ui::Block& block, bool is_new, const sim::scene::T
     const bool has_new_rows = is_new || block.table.size != table().size;
     model_->set(block.table, is_new || has_new_columns, theme);
     if (has_new_columns && isVisible()) fit();
+    if (table().style == TableStyle::matrix) placeButtons();
     if (!has_new_rows && !has_new_columns) return;
     if (wordWrap()) resizeRowsToContents();
     showEnd();
+}
+
+/// A button stays while the table grows, so that a click or the focus is not lost.
+void TableView::placeButtons() {
+    horizontalHeader()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
+    for (int row = 0; row < model_->rowCount(); ++row) {
+        const std::vector<ui::Cell> cells = model_->rowAt(row).cells;
+        for (std::size_t column = 0; column < cells.size(); ++column) {
+            const ui::Cell& cell = cells[column];
+            const QModelIndex index = model_->index(row, static_cast<int>(column));
+            if (cell.action.verb == ui::Verb::none) {
+                setIndexWidget(index, nullptr);
+                continue;
+            }
+            auto* button = qobject_cast<QPushButton*>(indexWidget(index));
+            if (button == nullptr) {
+                button = new QPushButton;
+                connect(button, &QPushButton::clicked, this,
+                        [this, row, column] { ask_(model_->rowAt(row).cells[column].action); });
+                setIndexWidget(index, button);
+            }
+            button->setObjectName(toQt(cell.id));
+            button->setText(literalMenuText(toQt(cell.text)));
+            button->setAccessibleName(toQt(fmt::format("{}, {}: {}", cells.front().text,
+                                                       table().columns[column].title, cell.text)));
+        }
+    }
 }
 
 void TableView::showEnd() {

@@ -26,6 +26,7 @@ private:
     class Model;
     void fit();
     void showEnd();
+    void placeButtons();
 
     std::function<void(const ui::Action&)> ask_;
     Model* model_;

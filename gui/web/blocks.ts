@@ -25,13 +25,24 @@ function reconcile<Item>(
   })
 }
 
-function makeBlock({ kind, id, tone, style }: Block): HTMLElement {
-  const element = kind === 'text' ? h('p')
-    : kind === 'button' ? h('button', { type: 'button' })
-      : kind === 'field' || kind === 'filter' ? h('input')
-        : kind === 'toggle' ? h('label', '', h('input', { type: 'checkbox' }), h('span'))
-          : kind === 'table' ? h('div', style === 'plain' ? '' : { tabIndex: 0 }, h('p', 'quiet'), h('table', '', h('thead'), h('tbody')))
-            : h('div')
+const makers: Partial<Record<Block['kind'], (block: Block) => HTMLElement>> = {
+  text: () => h('p'),
+  button: () => h('button', { type: 'button' }),
+  fold: () => h('button', { type: 'button' }),
+  entry: () => h('button', { type: 'button' }, h('small'), h('span')),
+  choice: () => h('select'),
+  progress: () => h('progress', { max: 1000 }),
+  field: () => h('input'),
+  filter: () => h('input'),
+  toggle: () => h('label', '', h('input', { type: 'checkbox' }), h('span')),
+  // The keyboard must reach a table that scrolls.
+  table: ({ style }) => h('div', style === 'plain' ? '' : { tabIndex: 0 },
+    h('p', 'quiet'), h('table', '', h('thead'), h('tbody'))),
+}
+
+function makeBlock(block: Block): HTMLElement {
+  const { kind, id, tone, style } = block
+  const element = makers[kind]?.(block) ?? h('div')
   element.className = [`is-${kind}`, tone, style].filter(Boolean).join(' ')
   if (id) element.dataset.id = id
   return element
@@ -51,6 +62,8 @@ export class BlockView {
   show(page: Block): void {
     const focused = this.element.contains(document.activeElement) && document.activeElement as HTMLElement
     this.showParts(this.element, page)
+    if (page.value && this.element.dataset.value !== page.value) this.element.parentElement?.scrollTo(0, 0)
+    this.element.dataset.value = page.value ?? ''
     // An element that was replaced leaves the focus to its successor.
     if (focused && !focused.isConnected && focused.dataset.id) {
       this.element.querySelector<HTMLElement>(`[data-id="${CSS.escape(focused.dataset.id)}"]`)
@@ -71,8 +84,24 @@ export class BlockView {
     if (kind === 'text') {
       if (label) element.replaceChildren(h('b', '', label), ' ', text)
       else setText(element, text)
+    } else if (kind === 'entry') {
+      const [margin, words] = [...element.children] as HTMLElement[]
+      setText(margin, label ?? '')
+      setText(words, text)
+      element.ariaCurrent = isOn ? 'step' : null
+      element.onclick = () => action && this.ask(action)
+    } else if (element instanceof HTMLSelectElement) {
+      element.ariaLabel = label
+      reconcile(element, block.parts ?? [], option => option.text ?? '', option => h('option', '', option.text), () => {})
+      if (isNew) element.selectedIndex = Number(value)
+      element.onchange = () => send(String(element.selectedIndex))
+    } else if (element instanceof HTMLProgressElement) {
+      element.ariaLabel = label
+      if (value) element.value = Number(value)
+      else element.removeAttribute('value')
     } else if (element instanceof HTMLButtonElement) {
       setText(element, text)
+      if (kind === 'fold') element.ariaExpanded = String(isOn)
       element.ariaLabel = label
       element.title = label ?? ''
       element.disabled = block.isDisabled ?? false
@@ -103,7 +132,7 @@ export class BlockView {
     table.ariaLabel = block.label ?? null
     note.hidden = omitted === 0
     setText(note, omitted > 0 ? say('Only the latest rows are listed. Click the first one to see those before it.') : '')
-    head.hidden = !columns[0]
+    head.hidden = !columns.some(Boolean)
     reconcile(head, [columns], () => columns.join('\n'),
       () => h('tr', '', ...columns.map(title => h('th', { scope: 'col' }, title))), () => {})
     const rows = flatten(block.rows)

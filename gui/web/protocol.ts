@@ -90,7 +90,8 @@ export interface Row { cells: Cell[], action?: Request, tip?: string, parts?: Ro
 
 /** A part of a page, as in sim/screen/page/page.h. What is empty or false is omitted. */
 export interface Block {
-  kind: 'column' | 'row' | 'text' | 'button' | 'field' | 'filter' | 'toggle' | 'table' | 'article'
+  kind: 'column' | 'row' | 'grid' | 'card' | 'text' | 'button' | 'fold' | 'entry' | 'choice' | 'progress'
+    | 'field' | 'filter' | 'toggle' | 'table' | 'article'
   id?: string
   text?: string
   tone?: string
@@ -100,31 +101,11 @@ export interface Block {
   isOn?: boolean
   isDisabled?: boolean
   parts?: Block[]
-  style?: 'plain' | 'tree' | 'log' | 'history'
+  style?: 'plain' | 'tree' | 'matrix' | 'log' | 'history'
   columns?: string[]
   rows?: Row[]
   /** How many rows of a log come before `rows`. */
   omitted?: number
-}
-
-export interface ProblemDetails {
-  headline: string
-  check: string
-  records: { record: string, label: string }[]
-  /** `tested` is empty if there is no fix to apply. */
-  diagnosis?: {
-    cause: string, advice: string, tested: string, caveats: string
-    steps: { event: number, time: string, text: string }[]
-  }
-}
-
-export interface Problems {
-  titles: string[]
-  account: string[]
-  chosen?: number
-  details?: ProblemDetails
-  /** The result of the fix that this run has. */
-  applied?: string
 }
 
 /** `line` is 0 if it is not in the text. */
@@ -144,37 +125,22 @@ export interface SettingsForm {
   omitted: number
 }
 
-export interface Search {
-  headline: string
-  hasFailed: boolean
-  isFinished: boolean
-  part: number
-  sentences: string[]
-  columns: string[]
-  /** `seed` is 0 unless a run of the cell failed. */
-  rows: { title: string, cells: { text: string, runs: number, seed: number }[] }[]
-  note: string
-}
+export interface Search { page: Block, isRunning: boolean }
 
 export interface Run {
-  problems: Problems
+  /** The open problem has no cause and fix yet. */
+  isUndiagnosed: boolean
   /** Null: a trace cannot be edited. */
   text: string | null
   /** The text of a file with a mistake, for which `text` only stands in. It comes once. */
   draft: string
   /** A minimized run of the user's document. */
   isView: boolean
-  /** Changes with whatever a search would test. */
-  searched: string
   isChanged: boolean
   isSandbox: boolean
   canRerun: boolean
-  /** The one that a search proposes. */
-  guarantee: string
-  guarantees: string[]
   isComparing: boolean
   title: string
-  summary: string
   variant: string
   variants: { id: string, title: string }[]
   notice: string
@@ -183,14 +149,13 @@ export interface Run {
   report: string
 }
 
-/** `lesson`, `run`, `place` and `answers` come only when they have changed. */
+/** `lesson`, `run`, `problems`, `place` and `answers` come only when they have changed. */
 export interface State {
   isAiming?: boolean
   playback?: Playback
   lesson?: Lesson
   run?: Run
-  /** The last step of the chosen problem that has happened. */
-  step?: number
+  problems?: Block
   /** The open tab next to a document's stage, and its page. Empty: the problems. */
   tab?: string
   tabPage?: Block

@@ -10,7 +10,6 @@ import { button, choice, fill, h } from './dom.js'
 import { EditPanel } from './editing.js'
 import { keptDraft, storeDraft } from './kept_work.js'
 import { say } from './preferences.js'
-import { ProblemsPanel } from './problems.js'
 import type { Block, Place, Request, Run } from './protocol.js'
 import { SearchPanel } from './search.js'
 import { Stage } from './stage.js'
@@ -19,7 +18,7 @@ export class RunPage implements Page {
   readonly element: HTMLElement
   readonly stage: Stage
   private readonly bar = h('div', 'bar')
-  private readonly problems: ProblemsPanel
+  private readonly problems = new BlockView('problems', request => this.ask(request))
   private readonly editor: EditPanel
   private readonly search: SearchPanel
   private readonly edit = button(say('Edit'), () => this.toggleEditor())
@@ -38,7 +37,6 @@ export class RunPage implements Page {
 
   constructor(private readonly app: App) {
     this.stage = new Stage(app)
-    this.problems = new ProblemsPanel(app, check => void this.explain(check), () => this.search.open())
     this.editor = new EditPanel(app, () => this.stage.refresh())
     this.search = new SearchPanel(app)
     this.element = h('main', 'run', this.bar, this.editor.element, this.stage.element,
@@ -46,10 +44,10 @@ export class RunPage implements Page {
       h('aside', '', h('div', 'tabs', ...this.tabs.values()), this.results, this.inspection.element))
     this.results.append(this.problems.element, this.about, this.explanation.element)
     this.showTab('')
-    this.stage.onState = ({ run, step, tab, tabPage }) => {
+    this.stage.onState = ({ run, problems, tab, tabPage }) => {
       if (run) this.show(run)
       if (tab !== undefined) this.showTab(tab, tabPage)
-      this.problems.markStep(step)
+      if (problems) this.problems.show(problems)
     }
   }
 
@@ -96,7 +94,7 @@ export class RunPage implements Page {
       button(say('Save…'), () => this.editor.hasDraft
         ? this.app.report(say('The text has an error. Correct it, and save again.'))
         : showSaving(this.app, false)))
-    this.problems.show(run.problems, run)
+    if (run.isUndiagnosed) void this.app.command({ do: 'diagnose' })
     fill(this.about,
       run.notice && h('p', 'error', run.notice),
       h('details', '', h('summary', '', say('Verdict: '), h('b', '', run.verdict)),
@@ -113,7 +111,7 @@ export class RunPage implements Page {
     else if (isFirst && keptDraft(run.text ?? '')) notify(say('The editor has your typing that has not run yet.'))
     this.editor.show(run.text ?? '')
     this.edit.ariaPressed = String(!this.editor.element.hidden)
-    this.search.show(run)
+    this.search.refresh()
   }
 
   private async showVariant(variant: string): Promise<void> {
@@ -132,6 +130,7 @@ export class RunPage implements Page {
 
   private ask(request: Request): void {
     if (request.do === 'explain') return void this.explain(String(request.value ?? ''))
+    if (request.do === 'open-search') return this.search.open()
     void this.app.command(request)
     // On a phone, the stage is above what was clicked.
     if (request.do === 'seek') this.stage.element.scrollIntoView({ block: 'nearest' })

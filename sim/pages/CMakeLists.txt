@@ -1,6 +1,6 @@
 brokerscope_library(sim/pages
     SOURCES catalog.cpp document_commands.cpp laboratory.cpp lesson_json.cpp lesson_page.cpp picture_json.cpp
-            inspection_tabs.cpp page_json.cpp problems_json.cpp reports.cpp
+            inspection_tabs.cpp page_json.cpp reports.cpp
             run_files.cpp run_page.cpp run_screen.cpp run_screen_actions.cpp sandbox_page.cpp slides.cpp
     DEPENDS sim/screen/sandbox/screen sim/screen/sandbox/model sim/lessons/play
             sim/lessons/challenge sim/lessons/model sim/audit sim/screen/playback

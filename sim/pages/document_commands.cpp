@@ -1,5 +1,6 @@
 #include "sim/pages/document_commands.h"
 
+#include "sim/pages/page_json.h"
 #include "sim/pages/run_files.h"
 #include "sim/screen/document/completion.h"
 #include "sim/screen/document/saved_moment.h"
@@ -35,22 +36,6 @@ Json completions_json(const std::string& before, std::string_view language) {
     for (const Completions::Choice& one : found.choices)
         choices.push_back({{"text", one.text}, {"help", one.help}, {"fallback", one.fallback}});
     return {{"typed", before.substr(before.size() - found.typed)}, {"choices", std::move(choices)}};
-}
-
-Json search_json(const SearchReport& report) {
-    Json rows = Json::array();
-    for (const CoverageTable::Row& row : report.table.rows) {
-        Json cells = Json::array();
-        for (const auto& [text, runs] : row.cells)
-            cells.push_back({{"text", text},
-                             {"runs", runs.runs},
-                             {"seed", runs.failed > 0 ? runs.first_failed : 0}});
-        rows.push_back({{"title", row.title}, {"cells", std::move(cells)}});
-    }
-    return {{"headline", report.headline},      {"hasFailed", report.has_failed},
-            {"isFinished", report.is_finished}, {"part", report.part},
-            {"sentences", report.sentences},    {"columns", report.table.columns},
-            {"rows", std::move(rows)},          {"note", report.table.note}};
 }
 
 }  // namespace
@@ -114,23 +99,54 @@ std::optional<Reply> DocumentCommands::on_text(std::string_view name, const Json
     return Json{{"errors", std::move(errors)}};
 }
 
+std::string DocumentCommands::searched_text() const {
+    const Branch& branch = screen_.branches().current();
+    return branch.recording->was_served()
+               ? ""
+               : sim::searched_text(branch.document.get(), *branch.recording);
+}
+
+void DocumentCommands::start_search() {
+    auto started = RunSearch::start(
+        *screen_.recording(), screen_.branches().current().document.get(), search_state_.question,
+        context_.say.language(), context_.working(msg("Listing the protocol steps…")));
+    searched_ = searched_text();
+    search_.reset();
+    search_state_.report.reset();
+    search_state_.is_running = started.has_value();
+    search_state_.status = started ? "" : started.error();
+    if (started) search_.emplace(*std::move(started));
+}
+
 std::optional<Reply> DocumentCommands::on_search(std::string_view name, const Json& request) {
-    if (name == "search-faults") {
-        search_.reset();
-        auto started = RunSearch::start(
-            *screen_.recording(), screen_.branches().current().document.get(),
-            {request.at("guarantee"), request.value("hasAllModels", false)},
-            context_.say.language(), context_.working(msg("Listing the protocol steps…")));
-        if (!started) return std::unexpected(started.error());
-        return search_json(search_.emplace(*std::move(started)).report(context_.say.language()));
+    using ui::Verb;
+    ui::SearchState& state = search_state_;
+    if (state.question.guarantee.empty())
+        state.question.guarantee = usual_guarantee(screen_.recording()->scenario());
+    const ui::Action action = action_in(name, request).value_or(ui::Action{});
+    if (action.verb == Verb::stop_search || action.verb == Verb::minimize) state.is_running = false;
+    if (action.verb == Verb::minimize) return open_minimized(action.number());
+    if (action.verb == Verb::start_search || action.verb == Verb::open_search) {
+        if (action.verb == Verb::start_search || searched_ != searched_text()) start_search();
+    } else if (name == "search-more") {
+        if (search_ && state.is_running) {
+            search_->advance([] { return true; });
+            state.is_running =
+                !state.report.emplace(search_->report(context_.say.language())).is_finished;
+        }
+    } else if (name != "search-page" && action.verb != Verb::stop_search && !state.choose(action)) {
+        return std::nullopt;
     }
-    if (name != "search-more" && name != "search-open") return std::nullopt;
+    const RunDocument* document = screen_.branches().current().document.get();
+    state.is_stale = searched_ != searched_text();
+    state.shows_minimized = document != nullptr && document->subject != nullptr;
+    return Json{{"page", page_json(search_page(state, context_.say))},
+                {"isRunning", state.is_running}};
+}
+
+Reply DocumentCommands::open_minimized(std::uint64_t seed) {
     if (!search_) return std::unexpected(context_.say("This search has ended. Search again."));
-    if (name == "search-more") {
-        search_->advance([] { return true; });
-        return search_json(search_->report(context_.say.language()));
-    }
-    const auto text = search_->minimized(request.at("seed"), [&](std::uint64_t runs) {
+    const auto text = search_->minimized(seed, [&](std::uint64_t runs) {
         context_.host.on_progress(-1, context_.say("Minimizing the run: {} runs so far", runs));
         return true;
     });

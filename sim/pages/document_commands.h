@@ -3,7 +3,7 @@
 // faults.
 
 #include "sim/pages/run_screen.h"
-#include "sim/screen/search/run_search.h"
+#include "sim/screen/search/search_page.h"
 
 namespace brokerscope::sim::web {
 
@@ -22,6 +22,9 @@ public:
 private:
     std::optional<Reply> on_text(std::string_view name, const Json& request, RunDocument document);
     std::optional<Reply> on_search(std::string_view name, const Json& request);
+    void start_search();
+    Reply open_minimized(std::uint64_t seed);
+    std::string searched_text() const;
     /// Makes it the current branch, and stays at the same time.
     std::vector<DocumentError> rerun(const RunDocument& wanted, const std::string& name);
     Reply rerun_or_refuse(const std::expected<RunDocument, std::string>& wanted,
@@ -30,6 +33,8 @@ private:
     RunScreen& screen_;
     const Context& context_;
     std::optional<RunSearch> search_;
+    ui::SearchState search_state_;
+    std::optional<std::string> searched_;  // the text of the latest search
 };
 
 }  // namespace brokerscope::sim::web

@@ -9,13 +9,41 @@ namespace brokerscope::sim::web {
 namespace {
 
 // Each is in the order of its enum.
-constexpr auto verb_names = std::to_array<std::string_view>(
-    {"", "seek", "select", "select-back", "select-forward", "follow", "filter-events", "show-idle",
-     "reveal", "select-row", "examine-row", "open-scenario", "explain"});
+constexpr auto verb_names = std::to_array<std::string_view>({"",
+                                                             "seek",
+                                                             "select",
+                                                             "select-back",
+                                                             "select-forward",
+                                                             "follow",
+                                                             "filter-events",
+                                                             "show-idle",
+                                                             "reveal",
+                                                             "select-row",
+                                                             "examine-row",
+                                                             "open-scenario",
+                                                             "explain",
+                                                             "open-problem",
+                                                             "ask-about-record",
+                                                             "go-to-step",
+                                                             "apply-fix",
+                                                             "compare-fix",
+                                                             "find-fix",
+                                                             "cancel-diagnosis",
+                                                             "play-from-start",
+                                                             "prolong",
+                                                             "open-search",
+                                                             "set-guarantee",
+                                                             "set-faults",
+                                                             "start-search",
+                                                             "stop-search",
+                                                             "minimize",
+                                                             "leave-view"});
 constexpr auto kind_names = std::to_array<std::string_view>(
-    {"column", "row", "text", "button", "field", "filter", "toggle", "table", "article"});
-constexpr auto style_names = std::to_array<std::string_view>({"plain", "tree", "log", "history"});
-static_assert(verb_names.size() == std::to_underlying(ui::Verb::explain) + 1);
+    {"column", "row", "grid", "card", "text", "button", "fold", "entry", "choice", "progress",
+     "field", "filter", "toggle", "table", "article"});
+constexpr auto style_names =
+    std::to_array<std::string_view>({"plain", "tree", "matrix", "log", "history"});
+static_assert(verb_names.size() == std::to_underlying(ui::Verb::leave_view) + 1);
 static_assert(kind_names.size() == std::to_underlying(ui::Block::Kind::article) + 1);
 static_assert(style_names.size() == std::to_underlying(ui::Table::Style::history) + 1);
 

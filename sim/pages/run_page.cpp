@@ -1,16 +1,15 @@
 #include "sim/pages/run_page.h"
 
-#include "core/base/hash.h"
 #include "sim/pages/document_commands.h"
 #include "sim/pages/inspection_tabs.h"
 #include "sim/pages/page_json.h"
-#include "sim/pages/problems_json.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/load.h"
 #include "sim/screen/document/text_edits.h"
 #include "sim/screen/files/opening.h"
 #include "sim/screen/playback/tracks_view.h"
 #include "sim/screen/results/explanation_page.h"
+#include "sim/screen/results/problems_page.h"
 #include "sim/session/stored_run.h"
 #include "sim/tell/report/report_text.h"
 
@@ -65,8 +64,9 @@ public:
                                                               {size.width, TracksView::height}})});
         if (context_.is_slide) return frame;
         tabs_.add_to(frame.state, seconds);
-        if (const auto step = problems().step_at(playhead.position().event))
-            frame.state["step"] = *step;
+        const std::optional<std::size_t> step = problems().step_at(playhead.position().event);
+        if (std::exchange(shown_step_, step) != step || has_changed_)
+            frame.state["problems"] = page_json(problems_page());
         if (std::exchange(has_changed_, false)) frame.state["run"] = description();
         return frame;
     }
@@ -91,7 +91,7 @@ public:
         const RecordingPtr before = screen_.recording();
         std::optional<Reply> reply = document_.command(name, request);
         if (!reply) reply = screen_.command(name, request);
-        if ((name == "search-open" || name == "leave-view") && screen_.recording() != before)
+        if ((name == "minimize" || name == "leave-view") && screen_.recording() != before)
             open_first_problem();
         if (screen_.recording() != before) screen_.compare_with(nullptr, {}, {});
         has_changed_ |= name == "look" || screen_.recording() != before;
@@ -183,21 +183,44 @@ private:
             return !context_.is_slide && !screen_.viewer().is_aiming() &&
                    problems().choose_by(entity, {}, now);
         }
-        if (name == "problem") {
-            const std::size_t index = request.value("index", problems().list().size());
-            choose(index < problems().list().size() ? std::optional(index) : std::nullopt,
-                   request.value("record", ""));
-        } else if (name == "diagnose") {
+        if (name == "diagnose") {
             diagnose_chosen();
-        } else if (name == "step") {
-            stage_problem();
-            screen_.playhead().seek(trace::EventId{request.at("event").get<std::uint64_t>()});
-        } else if (name == "fix") {
-            run_fix(request.value("compares", false));
-        } else {
-            return false;
+            return true;
+        }
+        const std::optional<ui::Action> action = action_in(name, request);
+        return action && perform(*action);
+    }
+
+    bool perform(const ui::Action& action) {
+        const std::uint64_t number = action.number();
+        const bool is_listed = !action.value.empty() && number < problems().list().size();
+        switch (action.verb) {
+            case ui::Verb::open_problem:
+                choose(is_listed ? std::optional<std::size_t>(number) : std::nullopt);
+                break;
+            case ui::Verb::ask_about_record: choose(problems().chosen(), action.value); break;
+            case ui::Verb::go_to_step:
+                stage_problem();
+                screen_.playhead().seek(trace::EventId{number});
+                break;
+            case ui::Verb::apply_fix: run_fix(false); break;
+            case ui::Verb::compare_fix: run_fix(true); break;
+            case ui::Verb::play_from_start:
+                screen_.playhead().to_start();
+                screen_.playhead().play();
+                break;
+            default: return false;
         }
         return true;
+    }
+
+    ui::Block problems_page() {
+        const RecordingPtr& run = screen_.recording();
+        return ui::problems_page(*run, ui::is_truncated(*run) ? nullptr : &problems(),
+                                 {.now = screen_.playhead().position().event,
+                                  .is_original = !screen_.branches().can_undo(),
+                                  .applied = fixed_.first == run ? fixed_.second : ""},
+                                 context_.say);
     }
 
     void stage_problem() {
@@ -267,33 +290,23 @@ private:
                                     {"title", one.title.by_language.empty()
                                                   ? one.name
                                                   : std::string(one.title.in(language))}});
-        Json listed = problems_json(problems(), language);
-        if (ui::is_truncated(run)) listed["account"] = Json::array();
-        if (fixed_.first == screen_.recording()) listed["applied"] = fixed_.second;
         const auto& document = screen_.branches().current().document;
-        return {
-            {"problems", std::move(listed)},
-            {"text", document != nullptr ? Json(document->text) : Json()},
-            {"draft", std::exchange(draft_, {})},
-            {"isView", document != nullptr && document->subject != nullptr},
-            {"searched",
-             fmt::format("{:x}",
-                         core::hash64(run.was_served() ? "" : searched_text(document.get(), run)))},
-            {"isChanged", screen_.branches().can_undo()},
-            {"isSandbox", story.id == "sandbox"},
-            {"canRerun", !run.was_served()},
-            {"guarantee", usual_guarantee(story)},
-            {"guarantees", searched_guarantees},
-            {"isComparing", screen_.beside() != nullptr},
-            {"title", story.title.by_language.empty() ? story.id : story.title.in(language)},
-            {"summary", story.summary.in(language)},
-            {"variant", story.variant},
-            {"variants", std::move(variants)},
-            {"notice", run.notice()},
-            {"hash", fmt::format("{:016x}", run.hash())},
-            // The cluster's own checks cannot see what a crash test has found.
-            {"verdict", run.program() != nullptr ? "failed" : to_string(run.report().verdict)},
-            {"report", to_text(run.report(), language, false, true)}};
+        return {{"isUndiagnosed", problems().chosen() && problems().diagnosis() == nullptr},
+                {"text", document != nullptr ? Json(document->text) : Json()},
+                {"draft", std::exchange(draft_, {})},
+                {"isView", document != nullptr && document->subject != nullptr},
+                {"isChanged", screen_.branches().can_undo()},
+                {"isSandbox", story.id == "sandbox"},
+                {"canRerun", !run.was_served()},
+                {"isComparing", screen_.beside() != nullptr},
+                {"title", story.title.by_language.empty() ? story.id : story.title.in(language)},
+                {"variant", story.variant},
+                {"variants", std::move(variants)},
+                {"notice", run.notice()},
+                {"hash", fmt::format("{:016x}", run.hash())},
+                // The cluster's own checks cannot see what a crash test has found.
+                {"verdict", run.program() != nullptr ? "failed" : to_string(run.report().verdict)},
+                {"report", to_text(run.report(), language, false, true)}};
     }
 
     const Context& context_;
@@ -307,6 +320,7 @@ private:
     TracksView tracks_view_;
     std::pair<RecordingPtr, std::string> fixed_;  // the latest run with a fix, and its result
     std::string draft_;
+    std::optional<std::size_t> shown_step_;
     bool has_changed_ = true;
 };
 

@@ -16,7 +16,7 @@ const lost = (page, count) => described(page, 'button:score:lost', new RegExp(`\
 await runTests(site, {
   'a setting fixes the loss, and survives a reload with the comments': () =>
     site.visit(link, laptop, async page => {
-      await page.locator('.fix').waitFor()
+      await page.locator('[data-id=fix]').waitFor()
       await shoot(page, 'document')
       await button(page, 'Edit').click()
       await page.getByRole('searchbox').fill('cashier acks')
@@ -100,7 +100,7 @@ expect: {}`).toString('base64url'), laptop, async page => {
     }),
 
   'a record is found by its value, on a phone too': () => site.visit(link, phone, async page => {
-    await page.locator('.fix').waitFor()
+    await page.locator('[data-id=fix]').waitFor()
     await assertFits(page)
     await shoot(page, 'document-phone')
     await press(page, 'button:find')
@@ -120,7 +120,7 @@ expect: {}`).toString('base64url'), laptop, async page => {
       await page.getByText(/at-least-once fails in/).waitFor()
       await button(page, 'Stop').click()
       await page.locator('.search td button').first().click()
-      await page.locator('.cause').waitFor()
+      await page.locator('[data-id=cause]').waitFor()
       await shoot(page, 'search')
       await button(page, 'Apply and replay').click()
       await page.getByText('Before the last change').waitFor()

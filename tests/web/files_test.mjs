@@ -79,21 +79,21 @@ await runTests(site, {
 
   'a run opens on its problem, whose fix can be compared and applied': () =>
     site.visit('#scenario=loss-acks1-crash', desktop, async page => {
-      await page.locator('.cause', { hasText: 'acks=1' }).waitFor()
+      await page.locator('[data-id=cause]', { hasText: 'acks=1' }).waitFor()
       await shoot(page, 'problem')
-      await page.locator('.step').first().click()
-      await page.locator('.step[aria-current]:first-of-type').waitFor()
+      await page.locator('.is-entry').first().click()
+      await page.locator('.is-entry[aria-current]:first-of-type').waitFor()
       await button(page, 'Side by side').click()
       await button(page, 'End the comparison').click()
       await button(page, 'Apply and replay').click()
-      await page.locator('.applied', { hasText: /Same faults: / }).waitFor()
+      await page.locator('[data-id=applied]', { hasText: /Same faults: / }).waitFor()
       assert.equal(await page.getByText(/acknowledged records? lost/).count(), 0)
     }),
 
   'a sentence of an explanation goes to its event': () =>
     site.visit('#scenario=dup-lost-response', desktop, async page => {
-      await page.locator('.cause').waitFor()
-      await button(page, 'All reruns and Kafka’s logs').click()
+      await page.locator('[data-id=cause]').waitFor()
+      await button(page, 'All reruns and Kafka\'s logs').click()
       await page.locator('.explanation tr', { hasText: 'to orders/0 at offset 3' }).click()
       await page.locator('.event b', { hasText: '0.136 s' }).waitFor()
       await shoot(page, 'explain')
@@ -170,7 +170,7 @@ await runTests(site, {
       await assertFits(page)
       await shoot(page, 'audit-report-phone')
       await tap(button(page, 'Watch loss-one-broker'))
-      await page.locator('.cause').waitFor()
+      await page.locator('[data-id=cause]').waitFor()
       assert.match(await page.locator('.problems').textContent(), /was acknowledged, and then lost/)
       await page.goBack()
       await page.getByLabel('File content').fill('acks=0')

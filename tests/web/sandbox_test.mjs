@@ -49,7 +49,7 @@ await runTests(site, {
       await callout(page, 'before the record was replicated')
       await shoot(page, 'walkthrough-phone-dark')
       await press(page, 'button:trace')
-      assert.match(await page.locator('.cause').textContent(), /before the record was replicated/)
+      assert.match(await page.locator('[data-id=cause]').textContent(), /before the record was replicated/)
       await page.locator('aside').getByText(/broker-\d loses power/).first().waitFor()
       await described(page, 'button:score:lost', lost)
       await assertFits(page)

@@ -1,32 +1,15 @@
-// The panel's work and its effect on the stage. See problems_panel.h.
-
 #include "gui/panels/results/problems_panel.h"
 
 #include "gui/engine/truncated.h"
-
-#include <QLabel>
-#include <QScrollArea>
-#include <QVBoxLayout>
+#include "sim/screen/results/problems_page.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace brokerscope::gui {
 
-using namespace Qt::StringLiterals;
-
-ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent)
-    : QWidget(parent), workspace_(workspace), scroll_(new QScrollArea(this)) {
-    setObjectName(u"problems"_s);
-    scroll_->setWidgetResizable(true);
-    scroll_->setFrameShape(QFrame::NoFrame);
-    scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll_->setFocusPolicy(Qt::NoFocus);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(0);
-    rows->addWidget(scroll_, 1);
-
+ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent) : PageView(workspace, parent) {
+    setObjectName(QStringLiteral("problems"));
     connect(&workspace_, &Workspace::opened, this, [this] {
         goes_there_ = true;
         left_at_ = workspace_.playback()->position();
@@ -40,12 +23,62 @@ ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent)
         goes_there_ = false;
         list();
     });
-    connect(&workspace_, &Workspace::moved, this, &ProblemsPanel::markStep);
-    connect(&workspace_, &Workspace::themeChanged, this, &ProblemsPanel::retheme);
+    connect(&workspace_, &Workspace::moved, this, [this] {
+        if (currentStep() != shown_step_) refresh();
+    });
     connect(&workspace_, &Workspace::progressed, this,
-            [this](quint64 job, double, const QString& reruns) { showProgress(job, reruns); });
-    retheme();
-    fill();
+            [this](quint64 job, double, const QString& reruns) {
+                if (job != job_) return;
+                reruns_ = reruns.toInt();
+                refresh();
+            });
+}
+
+std::optional<std::size_t> ProblemsPanel::currentStep() const {
+    if (!problems_ || !problems_->chosen() || !workspace_.isOpen()) return std::nullopt;
+    return problems_->step_at(workspace_.playback()->position().event);
+}
+
+ui::Block ProblemsPanel::describe() {
+    const RecordingPtr run = workspace_.sharedRecording();
+    shown_step_ = currentStep();
+    // The base class hears of another run before `list` does.
+    const bool is_listed = problems_ && problems_->recording() == run;
+    return ui::problems_page(*run, is_listed ? problems() : nullptr,
+                             {.now = workspace_.playback()->position().event,
+                              .is_busy = job_ != 0,
+                              .reruns = reruns_,
+                              .was_canceled = was_canceled_,
+                              .is_original = workspace_.currentBranch() == 0,
+                              .applied = run == fixed_.lock() ? fixed_result_ : std::string()},
+                             workspace_.speech());
+}
+
+void ProblemsPanel::perform(const ui::Action& action) {
+    using enum ui::Verb;
+    if (!problems_) return;
+    switch (action.verb) {
+        case open_problem:
+            return choose(action.value.empty() ? std::nullopt
+                                               : std::optional<std::size_t>(action.number()));
+        case ask_about_record: return choose(problems_->chosen(), action.value);
+        case go_to_step:
+            goes_there_ = false;
+            showOnStage();
+            workspace_.playback()->seek(trace::EventId{action.number()});
+            return;
+        case apply_fix:
+        case compare_fix: return runFix(action.verb == compare_fix);
+        case find_fix: problems_->forget_diagnosis(); return diagnose();
+        case cancel_diagnosis: return diagnose(false);
+        case play_from_start:
+            workspace_.playback()->toStart();
+            return workspace_.playback()->play();
+        case explain: return Q_EMIT explanationWanted(toQt(action.value));
+        case open_search: return Q_EMIT searchWanted();
+        case prolong: return Q_EMIT prolongWanted();
+        default: return PageView::perform(action);
+    }
 }
 
 void ProblemsPanel::setActive(bool is_active) {
@@ -85,7 +118,7 @@ void ProblemsPanel::list() {
                 goThere();
                 diagnose();
             });
-    fill();
+    refresh();
     Q_EMIT listed();
 }
 
@@ -145,6 +178,7 @@ void ProblemsPanel::diagnose(bool reruns) {
     // Reruns can take seconds, which nobody should pay for a panel that is closed.
     if (chosen && problems_->diagnosis() == nullptr && isVisible()) {
         was_canceled_ = !reruns;
+        reruns_ = 0;
         job_ = workspace_.engine().postAside(
             [run = problems_->recording(), problem = problems_->list()[*chosen],
              record = problems_->record(), document = workspace_.document(),
@@ -165,15 +199,10 @@ void ProblemsPanel::diagnose(bool reruns) {
                 if (problems_) problems_->set_diagnosis(std::move(made));
                 Q_EMIT listed();
                 goThere();
-                fill();
+                refresh();
             });
     }
-    fill();
-}
-
-void ProblemsPanel::showProgress(quint64 job, const QString& reruns) {
-    if (job == job_ && progress_ != nullptr)
-        progress_->setText(workspace_.say("Looking for the cause and a fix: rerun {}", reruns));
+    refresh();
 }
 
 void ProblemsPanel::runFix(bool compares) {
@@ -190,29 +219,24 @@ void ProblemsPanel::runFix(bool compares) {
             job_ = 0;
             goes_there_ = false;
             showOnStage();
-            fill();
+            refresh();
             if (compares) {
                 Q_EMIT comparisonWanted(fixed, toQt(name));
             } else {
                 fixed_ = fixed;
-                fixed_result_ = toQt(result);
+                fixed_result_ = result;
                 Q_EMIT fixWanted(fixed, settings, name);
             }
             workspace_.playback()->seek(start);
             workspace_.playback()->set_landmarks(landmarks);
             workspace_.playback()->play();
         });
-    fill();
+    refresh();
 }
 
 void ProblemsPanel::showEvent(QShowEvent* event) {
-    QWidget::showEvent(event);
+    PageView::showEvent(event);
     if (job_ == 0) diagnose();
-}
-
-void ProblemsPanel::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    if (pinsFix() != was_pinned_) fill();
 }
 
 }  // namespace brokerscope::gui

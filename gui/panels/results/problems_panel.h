@@ -1,23 +1,16 @@
 #pragma once
-// What went wrong in the open run: each problem with its cause, its steps and the fix that a rerun
-// has tested. A run without problems shows its summary.
+// Lists and diagnoses the problems of the open run off the GUI thread, shows their page, and moves
+// the stage to the chosen one.
 
-#include "gui/engine/workspace.h"
+#include "gui/page/page_view.h"
 #include "sim/screen/problems/problems.h"
-
-#include <QWidget>
 
 #include <optional>
 #include <vector>
 
-class QAbstractButton;
-class QBoxLayout;
-class QLabel;
-class QScrollArea;
-
 namespace brokerscope::gui {
 
-class ProblemsPanel : public QWidget {
+class ProblemsPanel : public PageView {
     Q_OBJECT
 public:
     explicit ProblemsPanel(Workspace& workspace, QWidget* parent = nullptr);
@@ -43,50 +36,34 @@ Q_SIGNALS:
                    const std::string& name);
     void comparisonWanted(const RecordingPtr& fixed, const QString& title);
     void searchWanted();
+    void prolongWanted();
     void explanationWanted(const QString& check);
 
 protected:
     void showEvent(QShowEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    // problems_panel.cpp
+    ui::Block describe() override;
+    void perform(const ui::Action& action) override;
     void list();
     void choose(std::optional<std::size_t> problem, const std::string& record = {});
     void diagnose(bool reruns = true);
     void goThere();
     void showOnStage();
     void runFix(bool compares);
-    void showProgress(quint64 job, const QString& reruns);
+    std::optional<std::size_t> currentStep() const;
 
-    // problems_view.cpp
-    void fill();
-    void addProblem(QBoxLayout& column, std::size_t place);
-    void addDetails(QBoxLayout& column, const sim::ListedProblem& problem);
-    void addSteps(QBoxLayout& column, const sim::Diagnosis& diagnosis);
-    void addRecords(QBoxLayout& column);
-    void addSummary(QBoxLayout& column);
-    QWidget* progressCard();
-    QWidget* fixCard();
-    bool pinsFix() const;
-    void markStep();
-    void retheme();
-
-    Workspace& workspace_;
-    QScrollArea* scroll_;
-    QWidget* pinned_ = nullptr;  ///< the fix, below the scrolled part
-    QLabel* progress_ = nullptr;
-    std::vector<QAbstractButton*> steps_;
     std::optional<sim::Problems> problems_;
     RecordingPtr listing_;  ///< whose problems are known, or on their way
     std::string listed_in_;
     std::string wanted_check_;
     std::weak_ptr<const sim::Recording> fixed_;  ///< the latest run that has a fix applied
-    QString fixed_result_;
+    std::string fixed_result_;
     JobId job_ = 0;  ///< that lists, diagnoses or runs the fix
     bool is_active_ = true;
     bool was_canceled_ = false;
-    bool was_pinned_ = false;
+    int reruns_ = 0;
+    std::optional<std::size_t> shown_step_;
     /// The cursor follows the chosen problem, as long as it stays at `left_at_`.
     bool goes_there_ = false;
     Position left_at_;

@@ -1,21 +1,12 @@
 #pragma once
-// The fault search of the open run, with its coverage table. A failing cell leads to its minimized
-// run.
+// Runs the fault search of the open run off the GUI thread, and shows its page.
 
-#include "gui/engine/workspace.h"
-#include "sim/screen/search/run_search.h"
-
-#include <QWidget>
-
-class QComboBox;
-class QLabel;
-class QProgressBar;
-class QPushButton;
-class QTableWidget;
+#include "gui/page/page_view.h"
+#include "sim/screen/search/search_page.h"
 
 namespace brokerscope::gui {
 
-class SearchPanel : public QWidget {
+class SearchPanel : public PageView {
     Q_OBJECT
 public:
     explicit SearchPanel(Workspace& workspace, QWidget* parent = nullptr);
@@ -30,29 +21,17 @@ Q_SIGNALS:
     void subjectWanted();
 
 private:
+    ui::Block describe() override;
+    void perform(const ui::Action& action) override;
     void start();
     void advance();
     void stop();
     void minimize(std::uint64_t seed);
     void forget();
-    void retranslate();
-    void refresh();
-    void fillTable(const sim::SearchReport& report);
 
-    Workspace& workspace_;
-    QComboBox* guarantee_;
-    QComboBox* models_;
-    QPushButton* button_;
-    QPushButton* back_;
-    QProgressBar* progress_;
-    QLabel* headline_;
-    QLabel* details_;
-    QTableWidget* table_;
     std::shared_ptr<sim::RunSearch> search_;  ///< only the jobs touch it, one at a time
-    std::optional<sim::SearchReport> report_;
+    ui::SearchState state_;
     std::weak_ptr<const sim::Recording> searched_;
-    QString searched_name_;  ///< of its branch
-    QString status_;         ///< what it is doing, or why it cannot search
     JobId job_ = 0;
 };
 

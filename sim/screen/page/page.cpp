@@ -22,7 +22,7 @@ Action seek_to(core::trace::EventId event) {
 
 std::string_view name_of(Tone tone) {
     constexpr auto names = std::to_array<std::string_view>(
-        {"", "heading", "title", "quiet", "good", "harm", "code", "flat"});
+        {"", "heading", "title", "quiet", "good", "harm", "code", "primary", "link", "flat"});
     static_assert(names.size() == std::to_underlying(Tone::flat) + 1);
     return names.at(std::to_underlying(tone));
 }

@@ -26,13 +26,30 @@ enum class Verb : std::uint8_t {
     filter_events,
     show_idle,
     reveal,
-    select_row,     ///< a row's position
-    examine_row,    ///< the same
-    open_scenario,  ///< its ID in the library
-    explain,        ///< a check
+    select_row,        ///< a row's position
+    examine_row,       ///< the same
+    open_scenario,     ///< its ID in the library
+    explain,           ///< a check
+    open_problem,      ///< its position; empty: the run's summary
+    ask_about_record,  ///< its name
+    go_to_step,        ///< an event's number
+    apply_fix,
+    compare_fix,
+    find_fix,
+    cancel_diagnosis,
+    play_from_start,
+    prolong,
+    open_search,
+    set_guarantee,
+    set_faults,
+    start_search,
+    stop_search,
+    minimize,  ///< a seed
+    leave_view,
 };
 
-/// What a control asks for. A field puts its text into `value`, and a toggle 0 or 1.
+/// What a control asks for. A field puts its text into `value`, a toggle 0 or 1, and a choice the
+/// position of its option.
 struct Action {
     Verb verb = Verb::none;
     std::string value = {};
@@ -45,7 +62,18 @@ struct Action {
 /// No action for `no_event`.
 Action seek_to(core::trace::EventId event);
 
-enum class Tone : std::uint8_t { plain, heading, title, quiet, good, harm, code, flat };
+enum class Tone : std::uint8_t {
+    plain,
+    heading,
+    title,
+    quiet,
+    good,
+    harm,
+    code,
+    primary,
+    link,
+    flat
+};
 /// For style sheets; empty for `plain`.
 std::string_view name_of(Tone tone);
 
@@ -53,6 +81,7 @@ struct Cell {
     std::string text;
     Action action = {};  ///< makes it a link
     Tone tone = Tone::plain;
+    std::string id = {};  ///< of its link, for scripts
 };
 
 struct Row {
@@ -66,6 +95,7 @@ struct Table {
     enum class Style : std::uint8_t {
         plain,    ///< its block's action gets the position of the selected row
         tree,     ///< names and values, without a header
+        matrix,   ///< the first cell of a row is its title, and a link is a button
         log,      ///< one line for each row, and its end stays in view
         history,  ///< the same with few rows, whose text wraps
     };
@@ -87,10 +117,16 @@ struct Block {
     enum class Kind : std::uint8_t {
         column,  ///< its parts from top to bottom; a page is one
         row,     ///< its parts from left to right; a text or a field at its start takes the space
+        grid,    ///< small buttons
+        card,    ///< a column in a frame, which stays in view if there is space
         text,
         button,
-        field,   ///< acts on Enter; `text` is its placeholder
-        filter,  ///< a field that acts on every change
+        fold,      ///< a heading that opens what follows it; `is_on`: it is open
+        entry,     ///< a line to click, with `label` in its margin; `is_on`: it is the current one
+        choice,    ///< of one of its parts, whose position is `value`
+        progress,  ///< `value` is in thousandths; empty: unknown
+        field,     ///< acts on Enter; `text` is its placeholder
+        filter,    ///< a field that acts on every change
         toggle,
         table,
         article,  ///< texts and tables to read; a text's `label` comes before it in bold

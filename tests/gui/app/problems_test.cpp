@@ -204,7 +204,9 @@ TEST_F(ProblemsOnScreen, every_library_scenario_shows_its_finding_and_its_cause)
         for (const char* size : {"resize 1366x768", "resize 960x540"}) {
             SCOPED_TRACE(size);
             lines({size});
-            EXPECT_TRUE(begins_in_sight(label(u"problem"_s)));
+            EXPECT_TRUE(begins_in_sight(window.problems()
+                                            .findChild<QAbstractButton*>(u"problem-1"_s)
+                                            ->findChild<QLabel*>()));
             EXPECT_TRUE(begins_in_sight(label(u"cause"_s)));
             expect_no_overlap();
         }

@@ -33,13 +33,23 @@ protected:
     void reload() { EXPECT_EQ(open(call("place")).value("error", ""), ""); }
     /// The seed of a failing cell; 0 if the whole search finds none.
     std::uint64_t search() {
-        for (Json found = call("search-faults", {{"guarantee", "at-least-once"}});;
-             found = call("search-more")) {
-            for (const Json& row : found.at("rows"))
+        call("set-guarantee", {{"value", "0"}});  // at-least-once
+        for (Json found = call("start-search");; found = call("search-more")) {
+            for (const Json& row :
+                 part_of(found.at("page"), "coverage").value("rows", Json::array()))
                 for (const Json& cell : row["cells"])
-                    if (cell["seed"] != 0) return cell["seed"];
-            if (found["isFinished"]) return 0;
+                    if (cell.contains("action"))
+                        return std::stoull(cell["action"]["value"].get<std::string>());
+            if (found["isRunning"]) continue;
+            EXPECT_THAT(part_of(found["page"], "coverage").dump(), HasSubstr("cells"));
+            return 0;
         }
+    }
+    /// Empty if the page has no such block.
+    static Json part_of(const Json& page, const std::string& id) {
+        for (const Json& part : page.at("parts"))
+            if (part.value("id", "") == id) return part;
+        return Json::object();
     }
 
 private:
@@ -127,10 +137,10 @@ TEST_F(KeptWork, a_file_with_a_mistake_comes_as_a_draft) {
 
 TEST_F(KeptWork, the_fix_of_a_minimized_run_goes_into_the_document_that_is_searched_next) {
     open({{"text", text_of("unsafe2.yaml")}});
-    call("search-open", {{"seed", search()}});
+    call("minimize", {{"value", std::to_string(search())}});
     EXPECT_THAT(text(), Not(HasSubstr("go-live")));
     call("diagnose");
-    call("fix");
+    call("apply-fix");
     reload();
     EXPECT_NE(search(), 0U) << "the document has two mistakes, and the minimized run had one";
     call("leave-view");
@@ -143,7 +153,7 @@ TEST_F(KeptWork, a_variant_keeps_its_file_through_an_edit_a_minimized_run_and_a_
     set("clients.shop.producer.acks=1");
     const std::string own = text();
     EXPECT_EQ(run()["variants"].size(), 1U);
-    call("search-open", {{"seed", search()}});
+    call("minimize", {{"value", std::to_string(search())}});
     reload();
     call("leave-view");
     EXPECT_EQ(text(), own);
@@ -158,11 +168,12 @@ TEST_F(KeptWork, a_link_shows_what_was_on_the_screen) {
     };
     open({{"text", text_of("var.yaml")}});
     call("diagnose");
-    call("fix", {{"compares", true}});
+    call("compare-fix");
     call("press", {{"entity", "button:play"}});
     reload();
-    EXPECT_EQ(run()["isComparing"], true);
-    EXPECT_EQ(run()["problems"]["chosen"], 0);
+    const Json state = frame()["state"];
+    EXPECT_EQ(state["run"]["isComparing"], true);
+    EXPECT_EQ(part_of(state["problems"], "problem-1")["isOn"], true);
     open({{"scenario", "group-basics"}, {"at", 5'000'000'000}});
     for (const char* entity : {"button:zoom:orders/1", "button:show:epochs"})
         call("press", {{"entity", entity}});
@@ -194,9 +205,9 @@ TEST_F(KeptWork, a_lesson_asks_before_it_reveals_an_answer_and_shows_the_one_tha
 TEST_F(KeptWork, a_problem_opens_where_the_score_has_its_number_and_names_records_as_cards_do) {
     open({{"file", source_path("tests/inputs/files/screen/chain.yaml")}});
     call("diagnose");
-    const Json problems = run()["problems"];
-    EXPECT_EQ(problems["titles"][0], "8 records processed more than once");
-    EXPECT_EQ(problems["details"]["headline"], "mailer emailed #2 more than once.");
+    const Json problems = frame()["state"]["problems"];
+    EXPECT_EQ(part_of(problems, "problem-1")["text"], "8 records processed more than once");
+    EXPECT_EQ(part_of(problems, "headline")["text"], "mailer emailed #2 more than once.");
     const Json drawn = frame();
     const Json& entities = drawn["panes"][0]["entities"];
     const auto score = std::ranges::find_if(
