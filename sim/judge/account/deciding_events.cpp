@@ -24,6 +24,13 @@ trace::EventId later_of(trace::EventId one, trace::EventId other) {
     return std::max(one, other) == trace::no_event ? std::min(one, other) : std::max(one, other);
 }
 
+bool commits_epochs(const scenario::Scenario& scenario, std::string_view node) {
+    const auto client = std::ranges::find(scenario.clients, node, &scenario::Client::id);
+    if (client == scenario.clients.end() || !client->consumer) return false;
+    const scenario::Commit& commit = client->consumer->process.commit;
+    return commit.has_epoch || commit.when == scenario::Commit::When::automatic;
+}
+
 }  // namespace
 
 DecidingEvents::DecidingEvents(const Listing& listing)
@@ -173,7 +180,8 @@ trace::EventId DecidingEvents::removed(RecordSlot record, RecordEnd end) const {
 }
 
 /// A reader is past an offset that a new leader has reused. It may still learn of the truncation
-/// and come back, until it polls a later record or resumes at a position that the log has.
+/// and come back, until it polls a later record or resumes at a position that the log has. A
+/// committed offset with a leader epoch is validated first (KIP-320), so it proves nothing yet.
 trace::EventId DecidingEvents::passed_after(const Scope& scope, Skip skip,
                                             trace::EventId written) const {
     const ScopeState::PartitionProgress& progress = scope.state->partitions.at(skip.partition);
@@ -182,11 +190,33 @@ trace::EventId DecidingEvents::passed_after(const Scope& scope, Skip skip,
     if (progress.resets.empty()) return trace::no_event;
     const PositionReset& last = progress.resets.back();
     const Reading& tail = evidence_.written(skip.partition).back();
-    const bool has_resumed = progress.polled.empty() || progress.polled.back().event < last.event;
+    const bool has_resumed =
+        (progress.polled.empty() || progress.polled.back().event < last.event) &&
+        evidence_.names.text(last.policy) == "committed" &&
+        !commits_epochs(run_.scenario, evidence_.names.text(last.node));
     const bool is_in_range = last.to <= tail.offset + tail.count;
     return has_resumed && is_in_range && last.to > skip.found->offset
                ? std::max(written, last.event)
                : trace::no_event;
+}
+
+/// During a rebalance, the old owner of a partition can still hold what the new owner has polled.
+trace::EventId DecidingEvents::dropped_by_all(const ScopeState::PartitionProgress& progress,
+                                              core::Offset offset, trace::EventId written,
+                                              trace::EventId last_poll) const {
+    trace::EventId latest = written;
+    for (auto poll = std::ranges::lower_bound(progress.polled, written, {}, &Reading::event);
+         poll != progress.polled.end() && poll->event <= last_poll; ++poll) {
+        if (offset < poll->offset || offset >= poll->offset + poll->count) continue;
+        trace::EventId dropped = process_ended(poll->node, poll->event);
+        // After a failed commit, an application seeks back and drops the rest of its poll.
+        for (const PositionReset& reset : progress.resets)
+            if (reset.node == poll->node && reset.event > poll->event &&
+                evidence_.names.text(reset.policy) == "seek")
+                dropped = std::min(dropped, reset.event);
+        latest = std::max(latest, dropped);
+    }
+    return latest;
 }
 
 DecidingEvents::Decision DecidingEvents::skipped(const Scope& scope, RecordEnd end,
@@ -225,11 +255,7 @@ DecidingEvents::Decision DecidingEvents::skipped(const Scope& scope, RecordEnd e
     // It is not lost while a process still has it, whatever was committed.
     trace::EventId let_go = process_ended(node, poll);
     if (evidence_.is_ongoing()) {
-        // After a failed commit, an application seeks back and drops the rest of its poll.
-        for (const PositionReset& reset : progress->second.resets)
-            if (reset.node == node && reset.event > poll &&
-                evidence_.names.text(reset.policy) == "seek")
-                let_go = std::min(let_go, reset.event);
+        let_go = dropped_by_all(progress->second, offset, written, poll);
         if (let_go == trace::no_event) return {};
     }
     decision.event = later_of(decision.event, let_go);
