@@ -12,10 +12,11 @@ foreach(module
         explain/rerun explain/remedy explain search/generate search/sweep
         search/fault_search audit/units audit
         serve/security serve/data audit/snapshot serve crash_test
-        screen/actions screen/playback screen/problems screen/document screen/viewer screen/page
+        screen/actions screen/playback screen/problems screen/page screen/document screen/viewer
         screen/search screen/inspector screen/files screen/results
         lessons/model lessons/challenge lessons/play
-        lessons/publish lessons/lint screen/sandbox/model screen/sandbox/screen
+        lessons/publish lessons/lint screen/course screen/lesson screen/audit
+        screen/sandbox/model screen/sandbox/screen
         pages cli/bench cli)
     add_subdirectory(${module})
 endforeach()

@@ -26,11 +26,13 @@ rm "$app/app.js" "$app/page.js" "$app/protocol.js"  # only types
 sed -i '/^export {};$/d' "$app/offline.js"
 sed -i 's/engine[.]mjs/engine.js/' "$app/worker.js"
 cp "$build/bin/engine.mjs" "$app/engine.js"
-# Templates leave many functions that are alike. Merging them keeps the first load under 4 MB.
+# These passes keep the first load under 4 MB. Templates leave many functions that are alike.
 "$tools/emscripten/bin/wasm-opt" "$build/bin/engine.wasm" --mvp-features \
     --enable-{bulk-memory,exception-handling,sign-ext,mutable-globals} \
     --enable-{nontrapping-float-to-int,reference-types,multivalue} \
-    --merge-similar-functions --duplicate-function-elimination --output "$build/page/engine.wasm"
+    --merge-similar-functions --dce --remove-unused-{names,brs} --optimize-instructions --precompute \
+    --simplify-locals --vacuum --reorder-locals --coalesce-locals --merge-blocks --reorder-locals --vacuum \
+    --duplicate-function-elimination --output "$build/page/engine.wasm"
 zstd -19 --long=24 --quiet --stdout "$build/page/engine.wasm" >"$app/engine.bin"
 cp "$modules/fzstd/esm/index.mjs" "$app/fzstd.js"
 cp "$modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"

@@ -21,7 +21,7 @@ brokerscope_library(gui/app QT
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/lessons/model
             sim/lessons/publish gui/panels gui/canvas gui/engine sim/session
             sim/scenario gui/editor gui/audit sim/screen/problems sim/screen/actions sim/picture/stage
-            sim/screen/files
+            sim/screen/files sim/screen/inspector sim/screen/lesson sim/screen/results gui/page
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

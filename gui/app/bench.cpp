@@ -81,14 +81,14 @@ void bench(MainWindow& window, int frames) {
         playing.measure([&] {
             window.advance(1.0 / 60);
             if (playback.playing()) return;
-            playback.toStart();
+            playback.to_start();
             playback.play();
         });
     playing.tell("frames");
 
     // A hand that pulls the cursor from one end to the other, to and fro in ever other steps.
     playback.pause();
-    playback.toEnd();
+    playback.to_end();
     const core::Duration way = playback.time() - playback.start();
     Times jumps;
     Times steps;
@@ -98,7 +98,7 @@ void bench(MainWindow& window, int frames) {
         jumps.measure([&] {
             playback.seek(playback.start() + core::Duration{way.ns / jumps_count * share});
         });
-        steps.measure([&] { playback.stepForward(); });
+        steps.measure([&] { playback.step_forward(); });
     }
     jumps.tell("jumps");
     steps.tell("steps");

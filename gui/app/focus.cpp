@@ -4,8 +4,8 @@
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
-#include <QAbstractSpinBox>
 #include <QComboBox>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTabBar>
@@ -34,10 +34,25 @@ bool keeps(const QWidget& widget, int key) {
     return false;
 }
 
-bool takesText(const QWidget& widget) {
-    return qobject_cast<const QLineEdit*>(&widget) != nullptr ||
-           qobject_cast<const QAbstractSpinBox*>(&widget) != nullptr;
+std::optional<sim::ui::LessonKey> lessonKeyOf(const QKeyEvent& event) {
+    using sim::ui::LessonKey;
+    if ((event.modifiers() & ~Qt::KeypadModifier) != Qt::NoModifier) return std::nullopt;
+    switch (event.key()) {
+        case Qt::Key_Return:
+        case Qt::Key_Enter: return LessonKey::enter;
+        case Qt::Key_Space: return LessonKey::space;
+        case Qt::Key_PageDown: return LessonKey::next;
+        case Qt::Key_PageUp: return LessonKey::previous;
+        case Qt::Key_Up: return LessonKey::up;
+        case Qt::Key_Down: return LessonKey::down;
+        case Qt::Key_Minus: return LessonKey::digit;
+        default: break;
+    }
+    if (event.key() >= Qt::Key_0 && event.key() <= Qt::Key_9) return LessonKey::digit;
+    return std::nullopt;
 }
+
+bool takesText(const QWidget& widget) { return qobject_cast<const QLineEdit*>(&widget) != nullptr; }
 
 void leaveFocusOnClick(QAbstractButton& button) {
     if ((button.focusPolicy() & Qt::ClickFocus) == 0) return;

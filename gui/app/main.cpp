@@ -1,9 +1,7 @@
 // The window of Brokerscope: `brokerscope-gui [SCENARIO|FILE] …`.
 
 #include "gui/app/main_window.h"
-#include "gui/app/opener.h"
 #include "gui/app/options.h"
-#include "gui/app/script.h"
 #include "gui/app/start.h"
 #include "gui/canvas/accessible_canvas.h"
 #include "gui/canvas/painter.h"
@@ -34,7 +32,7 @@ int main(int argc, char** argv) {
         std::fputs(qPrintable(parsed.answer), stdout);
         return 0;
     }
-    if (const QString why = whyNotOpen(parsed.options.what); !why.isEmpty()) {
+    if (const QString why = toQt(ui::why_not_open(fromQt(parsed.options.what))); !why.isEmpty()) {
         std::fprintf(stderr, "brokerscope-gui: %s\n", qPrintable(why));
         return exit_bad_use;
     }

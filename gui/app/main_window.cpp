@@ -12,7 +12,7 @@
 #include "gui/lesson/teacher_window.h"
 #include "gui/panels/bytes_panel.h"
 #include "gui/panels/comparison.h"
-#include "gui/panels/inspection_panels.h"
+#include "gui/panels/inspection_panel.h"
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/results/search_panel.h"
 #include "gui/panels/results/verdict_panel.h"
@@ -20,13 +20,13 @@
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/plain_label.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 #include "sim/screen/files/opening.h"
 
 #include <QAbstractButton>
 #include <QApplication>
 #include <QComboBox>
-#include <QFileDialog>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QSplitter>
@@ -113,10 +113,8 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
     nestMenus();
     top_->fill();
     connect(pages_, &QStackedWidget::currentChanged, this, &MainWindow::showPage);
-    connect(top_, &TopBar::searchWanted, this, [this](const QString& text) {
-        showStartPage();
-        if (start_page_ != nullptr) start_page_->search(text);
-    });
+    connect(top_, &TopBar::searchWanted, this,
+            [this](const QString& text) { showStartPage(text); });
 
     pulse_.setInterval(50);
     connect(&pulse_, &QTimer::timeout, this, [this] {
@@ -130,6 +128,7 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
           &Workspace::speedChanged, &Workspace::revealsChanged})
         connect(&workspace_, signal, &commands_, &Commands::refresh);
     connect(&workspace_, &Workspace::playingChanged, &commands_, &Commands::refresh);
+    connect(&workspace_, &Workspace::told, this, [this](const QString& what) { say(what); });
     connect(&workspace_, &Workspace::failed, this, [this](const QString& why) {
         say(why);
         if (const QString name = std::exchange(asked_name_, {}); !name.isEmpty())
@@ -169,28 +168,18 @@ void MainWindow::makePanels() {
     editing_ = new Editing(workspace_, this);
     editor_ = new EditPanel(workspace_, *editing_, this);
     problems_ = new ProblemsPanel(workspace_, this);
-    inspector_ = new InspectorPanel(workspace_, this);
-    follow_ = new FollowPanel(workspace_, this);
-    events_ = new EventsPanel(workspace_, this);
     verdict_ = new VerdictPanel(workspace_, this);
-    bytes_ = new BytesPanel(workspace_, this);
     search_ = new SearchPanel(workspace_, this);
     side_ = tabs(u"sidePanel"_s);
     side_->addTab(problems_, QString());
-    side_->addTab(inspector_, QString());
-    side_->addTab(follow_, QString());
+    side_->addTab(new InspectorPanel(workspace_, this), QString());
+    side_->addTab(new FollowPanel(workspace_, this), QString());
     bottom_ = tabs(u"bottomPanel"_s);
-    bottom_->addTab(events_, QString());
+    bottom_->addTab(new EventsPanel(workspace_, this), QString());
     bottom_->addTab(verdict_, QString());
-    bottom_->addTab(bytes_, QString());
+    bottom_->addTab(new BytesPanel(workspace_, this), QString());
     bottom_->addTab(search_, QString());
     bottom_->hide();
-    for (QWidget* page : std::initializer_list<QWidget*>{problems_, inspector_, follow_, events_,
-                                                         verdict_, bytes_, search_}) {
-        page->setBackgroundRole(QPalette::Base);
-        page->setAutoFillBackground(true);
-    }
-
     lesson_ = new LessonPanel(workspace_, this);
     lesson_->hide();
 }
@@ -289,7 +278,7 @@ void MainWindow::onOpened() {
         world_->restage({});
         side_->setCurrentWidget(problems_);
     }
-    if (time_when_open_ || play_when_open_) problems_->stayHere();
+    if (time_when_open_) problems_->stayHere();
     retranslate();
     world_->stage().setFocus();
     if (!lesson_->active()) followFile();
@@ -297,11 +286,10 @@ void MainWindow::onOpened() {
         workspace_.playback()->seek(*time);
     if (!lesson_->active())
         editing_->begin(was_named ? watch_->path() : QString(), std::exchange(asked_text_, {}));
-    if (std::exchange(play_when_open_, false)) workspace_.playback()->play();
 }
 
 void MainWindow::onMoved() {
-    if (open() && !workspace_.revealsAll() && !lesson_->active() && workspace_.playback()->atEnd())
+    if (open() && !workspace_.revealsAll() && !lesson_->active() && workspace_.playback()->at_end())
         workspace_.setRevealsAll(true);
     commands_.refresh();
 }
@@ -398,12 +386,8 @@ void MainWindow::setBlank(bool blank) {
 }
 
 void MainWindow::openFile() {
-    auto* dialog = new QFileDialog(this, workspace_.say("Open scenario or trace"), QString(),
-                                   u"*.yaml *.yml *.trace *.json"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::openPath);
-    dialog->open();
+    askForFiles(this, workspace_.say("Open scenario or trace"), QFileDialog::ExistingFile,
+                u"*.yaml *.yml *.trace *.json"_s, [this](const QString& path) { openPath(path); });
 }
 
 void MainWindow::setManualTime(bool manual) {
@@ -506,7 +490,7 @@ void MainWindow::press(const QKeyEvent& event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-    if (!manual_) workspace_.settings().set(u"geometry"_s, saveGeometry());
+    if (!manual_) workspace_.settings().setValue(u"geometry"_s, saveGeometry());
     if (sandbox_ != nullptr) sandbox_->keep();
     editing_->end();
     QMainWindow::closeEvent(event);

@@ -12,11 +12,11 @@
 // with a key.
 
 #include "gui/engine/workspace.h"
-#include "gui/lesson/lesson_keys.h"
 #include "gui/panels/commands.h"
 #include "gui/panels/timeline_panel.h"
 #include "gui/panels/world_panel.h"
 #include "gui/widgets/toast.h"
+#include "sim/screen/lesson/lesson_keys.h"
 
 #include <QMainWindow>
 #include <QTimer>
@@ -29,21 +29,16 @@ class QLabel;
 class QSplitter;
 class QStackedWidget;
 class QTabWidget;
-class QVBoxLayout;
 
 namespace brokerscope::gui {
 
 class AuditPage;
 class EditPanel;
 class Editing;
-class EventsPanel;
 class FileWatch;
-class FollowPanel;
 class Acting;
 class Comparison;
-class DifferencesPanel;
 class StartPage;
-class InspectorPanel;
 class LessonPanel;
 class ProblemsPanel;
 class TeacherWindow;
@@ -51,10 +46,10 @@ class SearchPanel;
 class ServeBar;
 
 class SandboxPage;
+class PageView;
 class TopBar;
 class TracksPanel;
 class VerdictPanel;
-class BytesPanel;
 
 /// When a command can be used, and whether it is on.
 struct When {
@@ -108,8 +103,8 @@ public:
     void showAudit(const QStringList& files = {});
     /// Null unless it is on the screen.
     SandboxPage* sandbox() const;
-    /// The home screen: search, course and library.
-    void showStartPage();
+    /// The course, with the lessons for a question if there is one.
+    void showStartPage(const QString& question = {});
     /// Begins a lesson: by its id, or by a file with one in it.
     void openLesson(const QString& name);
     /// Somebody's own lessons before the library's: a folder, a course file, a lesson; empty: none.
@@ -117,7 +112,7 @@ public:
     /// Those that were chosen at another time.
     void useRememberedLessons();
     /// A scenario of the library, or a file, by a person's choice.
-    void openScenario(const QString& scenario, const QString& variant, bool paused = true);
+    void openScenario(const QString& scenario, const QString& variant);
     /// Puts a file first among the recent ones.
     void noteRecent(const QString& path);
     /// Shows all of the run, its end and its verdict.
@@ -153,9 +148,9 @@ private:
     void connectDocuments();
     bool isDocument() const;
     bool mayBecomeDocument() const;
-    /// Opens a document without a file, on its first problem unless it `keeps_time`.
     /// Opens the editor on a scenario file, if that has a mistake.
     void openToCorrect(const QString& path);
+    /// Opens a document without a file, on its first problem unless it `keeps_time`.
     void openText(const sim::Continuation& from, bool keeps_time, std::function<void()> then = {});
     /// Turns the live sandbox or a lesson's run into a document first.
     void asDocument(std::function<void()> then);
@@ -194,13 +189,15 @@ private:
     void onFocusChanged(const QWidget* before, const QWidget* now);
     /// The picture in front gets the keys.
     void focusPicture();
-    LessonAct meaningOf(const QKeyEvent& event) const;
+    ui::LessonAct meaningOf(const QKeyEvent& event) const;
     /// The lesson has this key, and no control in focus needs it itself.
     bool isLessons(const QKeyEvent& event) const;
     void press(const QKeyEvent& event);
     void setBlank(bool blank);
     void openFile();
-    void showCourse();
+    void showLibrary();
+    void onStartPageAction(const ui::Action& action);
+    QStringList recentFiles() const;
     /// What was answered so far, as a file that a student hands in.
     void saveAnswers(const QString& path);
     /// Lines about files that cannot be used; none: all is well again.
@@ -233,20 +230,16 @@ private:
     Editing* editing_ = nullptr;
     EditPanel* editor_ = nullptr;
     ProblemsPanel* problems_ = nullptr;
-    InspectorPanel* inspector_ = nullptr;
-    FollowPanel* follow_ = nullptr;
-    EventsPanel* events_ = nullptr;
     VerdictPanel* verdict_ = nullptr;
-    BytesPanel* bytes_ = nullptr;
     SearchPanel* search_ = nullptr;
     AuditPage* audit_ = nullptr;
     Acting* acting_ = nullptr;
     Comparison* comparison_ = nullptr;
-    DifferencesPanel* differences_ = nullptr;
     LessonPanel* lesson_ = nullptr;
     StartPage* start_page_ = nullptr;  // made when it is first wanted
 
     SandboxPage* sandbox_ = nullptr;  // the same
+    PageView* sandbox_settings_ = nullptr;
     QTabWidget* side_ = nullptr;
     QTabWidget* bottom_ = nullptr;
     QSplitter* across_ = nullptr;
@@ -258,9 +251,8 @@ private:
     bool manual_ = false;
     bool blank_ = false;
     QWidget* black_ = nullptr;  ///< over everything, while it is blank
-    bool play_when_open_ = false;
-    QString asked_name_;   // of what is being opened
-    QString opened_name_;  // as it was asked for; else the id of what a lesson or trace has
+    QString asked_name_;        // of what is being opened
+    QString opened_name_;       // as it was asked for; else the id of what a lesson or trace has
     QString opened_variant_;
     std::string asked_text_;  // of what is being opened, if it has no file
     JobId opening_ = 0;

@@ -20,6 +20,7 @@
 #include <QTabBar>
 #include <QTabWidget>
 
+#include <QLabel>
 #include <algorithm>
 #include <cmath>
 
@@ -28,6 +29,11 @@ namespace brokerscope::gui {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// An answer or a card has its texts in labels.
+bool hasLabel(const QWidget& button, const QString& text) {
+    return std::ranges::contains(button.findChildren<QLabel*>(), text, &QLabel::text);
+}
 
 constexpr QChar colon = u':';
 constexpr double frame = 1.0 / 60;
@@ -187,7 +193,7 @@ std::optional<Script::Target> Script::find(const QString& name) {
     for (QWidget* widget : all) {
         const auto* button = qobject_cast<QAbstractButton*>(widget);
         const bool fits =
-            by_text ? button != nullptr && button->text() == what
+            by_text ? button != nullptr && (button->text() == what || hasLabel(*button, what))
                     : widget->objectName() == what && (button != nullptr || !only_buttons);
         if (fits) return Target{widget, widget->rect().center()};
     }
@@ -299,9 +305,9 @@ QString Script::going(const QString& verb, const QString& rest) {
         const int steps = rest.isEmpty() ? 1 : rest.toInt();
         for (int i = 0; i < std::abs(steps); ++i)
             if (steps > 0)
-                workspace.playback()->stepForward();
+                workspace.playback()->step_forward();
             else
-                workspace.playback()->stepBack();
+                workspace.playback()->step_back();
     } else if (verb == u"answer"_s) {
         if (!window_.lesson().chooseAnswer(rest.toInt()))
             return u"no open question has an answer with this number"_s;

@@ -27,7 +27,6 @@ class QWidget;
 
 namespace brokerscope::gui {
 
-class Canvas;
 class MainWindow;
 
 /// The window with its open menus and dialogs over it.

@@ -38,7 +38,8 @@ void Start::look() {
     workspace.setLanguage(fromQt(language), Workspace::Keeps::for_now);
     workspace.setTheme(fromQt(theme), Workspace::Keeps::for_now);
     window_.resize(options_.size.value_or(size_default));
-    if (!alone && !options_.size && !window_.restoreGeometry(settings.bytes(u"geometry"_s))) {
+    if (!alone && !options_.size &&
+        !window_.restoreGeometry(settings.value(u"geometry"_s).toByteArray())) {
         // Also on a small screen all of it is there, the frame that its title needs included.
         constexpr QSize frame{8, 40};
         window_.resize(window_.size().boundedTo(window_.screen()->availableSize() - frame));
@@ -73,7 +74,7 @@ void Start::begin() {
         window_.openLesson(options_.lesson);
     else if (options_.what.isEmpty())
         showFirstScreen();
-    else if (isTraceFile(options_.what))
+    else if (ui::opens_as_trace(fromQt(options_.what)))
         openTrace(workspace, options_.what);
     else if (!options_.at.isEmpty() || !options_.variant.isEmpty() ||
              !window_.openSandbox(options_.what))

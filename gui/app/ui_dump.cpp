@@ -7,7 +7,6 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QComboBox>
-#include <QGroupBox>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -17,7 +16,6 @@
 #include <QMetaEnum>
 #include <QPlainTextEdit>
 #include <QProgressBar>
-#include <QSpinBox>
 #include <QTabBar>
 #include <QTextEdit>
 
@@ -78,11 +76,9 @@ QString textOf(const QWidget& widget) {
     if (const auto* label = qobject_cast<const QLabel*>(&widget)) return label->text();
     if (const auto* button = qobject_cast<const QAbstractButton*>(&widget)) return button->text();
     if (const auto* edit = qobject_cast<const QLineEdit*>(&widget)) return edit->text();
-    if (const auto* spin = qobject_cast<const QSpinBox*>(&widget)) return spin->text();
     if (const auto* combo = qobject_cast<const QComboBox*>(&widget)) return combo->currentText();
     if (const auto* text = qobject_cast<const QTextEdit*>(&widget)) return text->toPlainText();
     if (const auto* text = qobject_cast<const QPlainTextEdit*>(&widget)) return text->toPlainText();
-    if (const auto* group = qobject_cast<const QGroupBox*>(&widget)) return group->title();
     if (const auto* bar = qobject_cast<const QProgressBar*>(&widget)) return bar->text();
     return {};
 }

@@ -7,12 +7,14 @@
 #include "gui/export/film_dialog.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/dialogs.h"
-#include "gui/panels/inspection_panels.h"
-#include "gui/panels/results/promises_page.h"
 #include "gui/panels/serve_bar.h"
 #include "gui/sandbox/sandbox_page.h"
+#include "gui/widgets/style.h"
+#include "sim/screen/results/guarantees_page.h"
 
 #include <QApplication>
+#include <QLineEdit>
+#include <QTabWidget>
 
 namespace brokerscope::gui {
 
@@ -74,13 +76,13 @@ void MainWindow::add(CommandGroup group, const QString& id, Translatable name, K
 void MainWindow::addRunCommands() {
     const When any{.enabled = [this] { return open(); }};
     const When behind_start{
-        .enabled = [this] { return open() && !workspace_.playback()->atStart(); }};
-    const When before_end{.enabled = [this] { return open() && !workspace_.playback()->atEnd(); }};
+        .enabled = [this] { return open() && !workspace_.playback()->at_start(); }};
+    const When before_end{.enabled = [this] { return open() && !workspace_.playback()->at_end(); }};
     const When selected{.enabled = [this] { return open() && !workspace_.selected().empty(); }};
     const When record{.enabled = [this] {
         return open() && !workspace_.recordOf(workspace_.selected()).empty();
     }};
-    const auto moving = [this](bool (Playback::*way)()) {
+    const auto moving = [this](bool (sim::Playhead::*way)()) {
         return [this, way] { (workspace_.playback()->*way)(); };
     };
     const auto of_selection = [this](bool (Playback::*way)(std::string_view)) {
@@ -91,13 +93,13 @@ void MainWindow::addRunCommands() {
         if (!lesson_->press(LessonKey::space)) workspace_.playback()->toggle();
     };
     add(run, u"play"_s, msg("Play or pause"), {Qt::Key_Space}, toggle, pressing("play", any));
-    add(run, u"on"_s, msg("Step forward"), {Qt::Key_Right}, moving(&Playback::stepForward),
+    add(run, u"on"_s, msg("Step forward"), {Qt::Key_Right}, moving(&Playback::step_forward),
         pressing("forward", before_end));
-    add(run, u"back"_s, msg("Step back"), {Qt::Key_Left}, moving(&Playback::stepBack),
+    add(run, u"back"_s, msg("Step back"), {Qt::Key_Left}, moving(&Playback::step_back),
         pressing("back", behind_start));
-    add(run, u"start"_s, msg("Go to start"), {Qt::Key_Home}, moving(&Playback::toStart),
+    add(run, u"start"_s, msg("Go to start"), {Qt::Key_Home}, moving(&Playback::to_start),
         pressing("start", behind_start));
-    add(run, u"end"_s, msg("Go to end"), {Qt::Key_End}, moving(&Playback::toEnd),
+    add(run, u"end"_s, msg("Go to end"), {Qt::Key_End}, moving(&Playback::to_end),
         pressing("live", before_end));
     const auto go_to = [this] {
         auto* dialog = new GoToDialog(workspace_, this);
@@ -109,10 +111,10 @@ void MainWindow::addRunCommands() {
         of_selection(&Playback::nextOf), selected);
     add(run, u"previousOf"_s, msg("Previous event for selection"), {Qt::SHIFT | Qt::Key_Left},
         of_selection(&Playback::previousOf), selected);
-    add(run, u"cause"_s, msg("Go to cause"), {Qt::CTRL | Qt::Key_Left}, moving(&Playback::toCause),
+    add(run, u"cause"_s, msg("Go to cause"), {Qt::CTRL | Qt::Key_Left}, moving(&Playback::to_cause),
         behind_start);
     add(run, u"effect"_s, msg("Go to effect"), {Qt::CTRL | Qt::Key_Right},
-        moving(&Playback::toEffect), before_end);
+        moving(&Playback::to_effect), before_end);
     const auto follow = [this] {
         workspace_.follow(workspace_.recordOf(workspace_.selected()));
         showSide(Side::follow);
@@ -136,9 +138,9 @@ void MainWindow::addPaceCommands() {
         run, u"faster"_s, msg("Faster"), {Qt::Key_BracketRight},
         [this] { workspace_.playback()->faster(); }, pressing("faster", {.enabled = is_open}));
     add(run, u"pace"_s, msg("Normal speed"), {Qt::Key_Backslash},
-        [this] { workspace_.playback()->defaultSpeed(); }, {.enabled = is_open});
+        [this] { workspace_.playback()->default_speed(); }, {.enabled = is_open});
     const auto express = [this] {
-        workspace_.playback()->setExpress(!workspace_.playback()->express());
+        workspace_.playback()->set_express(!workspace_.playback()->express());
     };
     add(run, u"express"_s, msg("Fast-forward"), {Qt::Key_E}, express,
         {.enabled = is_open,
@@ -218,9 +220,17 @@ void MainWindow::addPanelCommands() {
     bottom(u"viewVerdict"_s, msg("Verdict"), Qt::Key_V, Bottom::verdict);
     bottom(u"viewBytes"_s, msg("Batch bytes"), Qt::Key_Y, Bottom::bytes);
     const auto promises = [this] {
-        auto* page = new PromisesPage(workspace_, this);
-        connect(page, &PromisesPage::scenarioWanted, this,
-                [this](const QString& id) { openScenario(id, {}); });
+        const auto describe = [this] {
+            return workspace_.isOpen()
+                       ? ui::guarantees_page(workspace_.recording(), showsResults(workspace_),
+                                             workspace_.speech())
+                       : ui::Block{};
+        };
+        showInDialog(workspace_, this, u"promisesPage"_s, {100 * grid, 62 * grid}, describe,
+                     [this](const ui::Action& action) {
+                         findChild<QWidget*>(u"promisesPage"_s)->close();
+                         openScenario(toQt(action.value), {});
+                     });
     };
     // During a lesson it would answer questions.
     add(view, u"promises"_s, msg("Guarantees…"), {QKeySequence(Qt::Key_V, Qt::Key_P)}, promises,
@@ -228,7 +238,9 @@ void MainWindow::addPanelCommands() {
          .needs_trace = true});
     const auto search = [this] {
         showBottom(Bottom::events);
-        events_->search();
+        auto* filter = bottom_->currentWidget()->findChild<QLineEdit*>();
+        filter->setFocus(Qt::ShortcutFocusReason);
+        filter->selectAll();
     };
     add(view, u"filter"_s, msg("Filter events"), {Qt::Key_Slash}, search, {.enabled = is_open});
     add(view, u"reveal"_s, msg("Reveal results"), {Qt::CTRL | Qt::Key_R}, [this] { revealAll(); },
@@ -283,8 +295,6 @@ void MainWindow::addFileCommands() {
              .title = openTitle(),
              .sandbox = sandbox() != nullptr ? std::optional(sandbox()->list()) : std::nullopt},
             web_page, this);
-        connect(dialog, &ExportDialog::written, this,
-                [this](const QString& path) { say(workspace_.say("Saved: {}", path)); });
         dialog->open();
     };
     add(file, u"export"_s, msg("Export image…"), {Qt::CTRL | Qt::Key_E},
@@ -296,18 +306,13 @@ void MainWindow::addFileCommands() {
         {.enabled = [this] {
             return sandbox() != nullptr || (open() && !ui::is_truncated(workspace_.recording()));
         }});
-    const auto film = [this] {
-        auto* dialog = new FilmDialog(workspace_, *world_, openTitle(), this);
-        connect(dialog, &FilmDialog::written, this,
-                [this](const QString& path) { say(workspace_.say("Saved: {}", path)); });
-        dialog->open();
-    };
+    const auto film = [this] { (new FilmDialog(workspace_, *world_, openTitle(), this))->open(); };
     add(file, u"film"_s, msg("Export video…"), {}, [this, film] { lesson_->askToReveal(film); },
         {.enabled = [this] { return open(); }, .needs_trace = true});
     add(help, u"palette"_s, msg("Command palette…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
-        [this] { (new CommandPalette(workspace_, commands_, this))->open(); });
+        [this] { showCommandPalette(workspace_, commands_, this); });
     add(help, u"help"_s, msg("Help"), {Qt::Key_Question, Qt::Key_F1},
-        [this] { (new HelpPage(workspace_, commands_, this))->open(); });
+        [this] { showHelp(workspace_, commands_, this); });
 }
 
 /// Each menu then fits a low screen.

@@ -5,10 +5,9 @@
 #include "gui/engine/text.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/comparison.h"
-#include "gui/panels/differences_panel.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 
-#include <QMenu>
 #include <QSplitter>
 #include <QTabBar>
 #include <QTabWidget>
@@ -19,10 +18,7 @@ using namespace Qt::StringLiterals;
 
 void MainWindow::connectComparison() {
     comparison_ = new Comparison(workspace_, this);
-    differences_ = new DifferencesPanel(workspace_, *comparison_, this);
-    differences_->hide();
-    differences_->setBackgroundRole(QPalette::Base);
-    differences_->setAutoFillBackground(true);
+    comparison_->hide();
     add(CommandGroup::view, u"compare"_s, msg("Compare…"), {Qt::CTRL | Qt::Key_D},
         [this] { compare(); },
         {.enabled =
@@ -40,7 +36,7 @@ void MainWindow::connectComparison() {
             comparison_->second(), [this] { return comparison_->position(); },
             comparison_->firstTitle(), comparison_->secondTitle());
         const bool starts = comparing && bottom_->count() == bottom_always;
-        if (starts) bottom_->addTab(differences_, workspace_.say("Differences"));
+        if (starts) bottom_->addTab(comparison_, workspace_.say("Differences"));
         if (!comparing && bottom_->count() > bottom_always) {
             bottom_->removeTab(bottom_always);
             fits_differences_ = false;
@@ -55,7 +51,7 @@ void MainWindow::connectComparison() {
         }
         commands_.refresh();
     });
-    connect(differences_, &DifferencesPanel::refreshed, this, &MainWindow::fitDifferences);
+    connect(comparison_, &Comparison::described, this, &MainWindow::fitDifferences);
     connect(bottom_, &QTabWidget::currentChanged, this, &MainWindow::fitDifferences);
     connect(&workspace_, &Workspace::playingChanged, this, &MainWindow::fitDifferences);
     connect(down_, &QSplitter::splitterMoved, this, [this] { fits_differences_ = false; });
@@ -66,8 +62,8 @@ void MainWindow::fitDifferences() {
     if (!fits_differences_ || !open()) return;
     constexpr int other_tabs = 26 * grid;
     const int tabs = bottom_->tabBar()->sizeHint().height();
-    const bool is_table = bottom_->currentWidget() == differences_;
-    const int wanted = is_table ? tabs + differences_->neededHeight() : other_tabs;
+    const bool is_table = bottom_->currentWidget() == comparison_;
+    const int wanted = is_table ? tabs + comparison_->neededHeight() : other_tabs;
     // Rows come and go as a run plays. Neither the stages nor a button under the pointer should
     // bounce with them.
     const bool is_fitted = bottom_->minimumHeight() > 0;
@@ -83,25 +79,19 @@ void MainWindow::compare() {
         comparison_->stop();
         return;
     }
-    auto* menu = new QMenu(this);
-    menu->setObjectName(u"compareMenu"_s);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu* menu = makePopup(this, u"compareMenu"_s);
     const auto entry = [&](const QString& text, const QString& id, auto choose) {
-        QAction* action = menu->addAction(literalMenuText(text));
-        action->setObjectName(id);
-        connect(action, &QAction::triggered, this, choose);
+        menu->addAction(literalMenuText(text), this, choose)->setObjectName(id);
     };
     const scenario::Scenario& scenario = workspace_.recording().scenario();
-    const auto variant = [&](const QString& text, const std::string& name) {
+    const auto variant = [&](const std::string& name) {
         if (name != scenario.variant)
-            entry(text, u"variant:"_s + toQt(name),
+            entry(toQt(ui::variant_title(scenario, name, workspace_.speech())),
+                  u"variant:"_s + toQt(name),
                   [this, name] { comparison_->withVariant(fromQt(opened_name_), name); });
     };
-    variant(workspace_.say("Base scenario"), {});
-    for (const scenario::VariantInfo& each : scenario.variants) {
-        const std::string& title = each.title.in(workspace_.language());
-        variant(toQt(title.empty() ? each.name : title), each.name);
-    }
+    variant({});
+    for (const scenario::VariantInfo& each : scenario.variants) variant(each.name);
     const auto& branches = workspace_.branches();
     for (int i = 0; i < static_cast<int>(branches.size()); ++i)
         if (i != workspace_.currentBranch())

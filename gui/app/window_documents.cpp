@@ -7,7 +7,7 @@
 #include "gui/engine/text.h"
 #include "gui/engine/truncated.h"
 #include "gui/lesson/lesson_panel.h"
-#include "gui/panels/find_dialog.h"
+#include "gui/panels/dialogs.h"
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/results/search_panel.h"
 #include "gui/sandbox/sandbox_page.h"
@@ -88,19 +88,18 @@ void MainWindow::openToCorrect(const QString& path) {
 void MainWindow::prolong() {
     const Position at = workspace_.playback()->position();
     const sim::Continuation longer = continuation_of(workspace_.recording(), at.time, at.event);
-    editing_->change({.text = longer.text}, fromQt(workspace_.say("longer")));
+    editing_->change(prolonged(editing_->document(), longer.text),
+                     fromQt(workspace_.say("longer")));
 }
 
 void MainWindow::findRecord() {
-    auto* dialog = new FindDialog(workspace_, this);
-    connect(dialog, &FindDialog::chosen, this, [this](const sim::FoundRecord& record) {
+    askForRecord(workspace_, this, [this](const sim::FoundRecord& record) {
         problems_->stayHere();
         world_->restage(record.staging());
         workspace_.playback()->seek(record.event);
         workspace_.follow(record.name);
         if (!workspace_.presenter()) showSide(Side::follow);
     });
-    dialog->open();
 }
 
 void MainWindow::searchFaults() {
@@ -146,16 +145,15 @@ void MainWindow::connectDocuments() {
 void MainWindow::showAudit(const QStringList& files) {
     if (audit_ == nullptr) {
         pages_->addWidget(audit_ = new AuditPage(workspace_, this));
-        connect(audit_, &AuditPage::told, this, [this](const QString& what) { say(what); });
-        connect(audit_, &AuditPage::watchWanted, this, [this](const sim::audit::Replay& replay) {
-            openText({replay.text, {}}, false,
-                     [this, check = replay.check] { problems_->chooseCheck(check); });
-        });
+        connect(audit_, &AuditPage::watchWanted, this,
+                [this](const std::string& text, const std::string& check) {
+                    openText({text, {}}, false, [this, check] { problems_->chooseCheck(check); });
+                });
     }
     leaveRun();
-    audit_->addFiles(files);
     pages_->setCurrentWidget(audit_);
-    audit_->setFocus();
+    audit_->addFiles(files);
+    if (QWidget* text = audit_->widgetOf(u"auditText"_s)) text->setFocus();
 }
 
 void MainWindow::openKeptContinuation() {
@@ -163,7 +161,7 @@ void MainWindow::openKeptContinuation() {
     const QString text = workspace_.settings().text(key);
     const QString path = text.isEmpty() ? QString() : keepUnsaved(u"continued"_s, fromQt(text));
     if (path.isEmpty()) return;
-    workspace_.settings().set(key, QString());
+    workspace_.settings().setValue(key, QString());
     openPath(path);
 }
 

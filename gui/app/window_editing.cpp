@@ -9,11 +9,11 @@
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 
 #include <QDropEvent>
 #include <QFileInfo>
-#include <QMenu>
 #include <QMimeData>
 #include <QSplitter>
 #include <QTabWidget>
@@ -26,10 +26,6 @@ namespace {
 
 constexpr QLatin1StringView recent_key("recent");
 constexpr int recent_max = 10;
-
-QStringList recentFiles(const Settings& settings) {
-    return settings.text(recent_key).split(u'\n', Qt::SkipEmptyParts);
-}
 
 QStringList droppedFiles(const QDropEvent& event) {
     QStringList paths;
@@ -47,20 +43,26 @@ void MainWindow::connectEditing() {
     };
     const auto edit = [this] {
         if (open() && !lesson_->active()) return showEditor(editor_->isHidden());
+        if (sandbox() != nullptr) {
+            sandbox_settings_->setVisible(sandbox_settings_->isHidden());
+            QWidget* filter = sandbox_settings_->widgetOf(u"settingFilter"_s);
+            return (sandbox_settings_->isHidden() ? sandbox_ : filter)->setFocus();
+        }
         editor_->showSettings();
         asDocument([this] { showEditor(true); });
     };
     add(CommandGroup::file, u"edit"_s, msg("Edit"), {Qt::Key_F2}, edit,
-        {.enabled = may_edit, .checked = [this] { return open() && !editor_->isHidden(); }});
+        {.enabled = may_edit, .checked = [this] {
+             return sandbox() != nullptr ? !sandbox_settings_->isHidden()
+                                         : open() && !editor_->isHidden();
+         }});
     add(CommandGroup::file, u"recent"_s, msg("Open recent…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_O},
-        [this] { listRecentFiles(); },
-        {.enabled = [this] { return !recentFiles(workspace_.settings()).isEmpty(); }});
+        [this] { listRecentFiles(); }, {.enabled = [this] { return !recentFiles().isEmpty(); }});
     connect(editing_, &Editing::changed, this, [this] {
         if (editing_->document() == nullptr && !editor_->isHidden()) showEditor(false);
         commands_.refresh();
     });
     connect(editing_, &Editing::kept, this, &MainWindow::noteRecent);
-    connect(editing_, &Editing::told, this, [this](const QString& what) { say(what); });
     connect(editing_, &Editing::failed, this, [this] {
         showEditor(true);
         editor_->showMistake();
@@ -83,7 +85,7 @@ void MainWindow::showEditor(bool shown) {
         const int text = std::min(width() * 2 / 5, 64 * grid);
         const int side = has_room ? side_->width() : 0;
         across_->setSizes({text, width() - text - side, side});
-        editor_->setFocus();
+        editor_->focusInput();
     } else {
         focusPicture();
     }
@@ -93,27 +95,30 @@ void MainWindow::showEditor(bool shown) {
 void MainWindow::openPath(const QString& path) {
     if (const auto added = lesson_->addSavedAnswers(scenarioFileAt(path))) return say(*added);
     lesson_->close();
-    if (isTraceFile(path))
+    if (ui::opens_as_trace(fromQt(path)))
         openTrace(workspace_, path);
     else if (!openSandbox(path))
         openScenario(path, {});
     noteRecent(path);
 }
 
+QStringList MainWindow::recentFiles() const {
+    return workspace_.settings().text(recent_key).split(u'\n', Qt::SkipEmptyParts);
+}
+
 void MainWindow::noteRecent(const QString& path) {
     if (!QFileInfo(path).isFile()) return;
-    QStringList files = recentFiles(workspace_.settings());
+    QStringList files = recentFiles();
     const QString whole = QFileInfo(path).absoluteFilePath();
     files.removeAll(whole);
     files.prepend(whole);
-    workspace_.settings().set(recent_key, files.mid(0, recent_max).join(u'\n'));
+    workspace_.settings().setValue(recent_key, files.mid(0, recent_max).join(u'\n'));
     commands_.refresh();
 }
 
 void MainWindow::listRecentFiles() {
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (const QString& path : recentFiles(workspace_.settings()))
+    QMenu* menu = makePopup(this);
+    for (const QString& path : recentFiles())
         menu->addAction(literalMenuText(path), this, [this, path] { openPath(path); })
             ->setEnabled(QFileInfo::exists(path));
     menu->popup(mapToGlobal(QPoint(2 * grid, 6 * grid)));

@@ -3,13 +3,13 @@
 
 #include "gui/app/file_watch.h"
 #include "gui/app/main_window.h"
-#include "gui/app/opener.h"
 #include "gui/editor/editing.h"
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/top_bar.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 #include "sim/lessons/model/find_stop.h"
 #include "sim/session/library.h"
@@ -17,7 +17,6 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QFile>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
 
@@ -34,34 +33,22 @@ constexpr int troubles_shown_max = 6;
 
 void MainWindow::addOwnCommands() {
     const auto file = CommandGroup::file;
-    const auto choose = [this] {
-        auto* dialog = new QFileDialog(this, workspace_.say("Choose a folder of lessons"));
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setFileMode(QFileDialog::Directory);
-        connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& folder) {
-            workspace_.settings().set(own_key, folder);
-            useLessonsOf(folder);
-            showCourse();
-        });
-        dialog->open();
+    const auto use = [this](const QString& folder) {
+        workspace_.settings().setValue(own_key, folder);
+        useLessonsOf(folder);
+        showStartPage();
+    };
+    const auto choose = [this, use] {
+        askForFiles(this, workspace_.say("Choose a folder of lessons"), QFileDialog::Directory, {},
+                    use);
     };
     add(file, u"ownLessons"_s, msg("Add custom lessons…"), {}, choose);
-    const auto leave_out = [this] {
-        workspace_.settings().set(own_key, QString());
-        useLessonsOf({});
-        showCourse();
-    };
-    add(file, u"noOwnLessons"_s, msg("Hide custom lessons"), {}, leave_out,
+    add(file, u"noOwnLessons"_s, msg("Hide custom lessons"), {}, [use] { use({}); },
         {.enabled = [this] { return !lesson_->own().isEmpty(); }});
     const auto hand_in = [this] {
-        auto* dialog = new QFileDialog(
-            this, workspace_.say("Save your answers (use your name as the file name)"), QString(),
-            u"*.json"_s);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->setAcceptMode(QFileDialog::AcceptSave);
-        dialog->setDefaultSuffix(u"json"_s);
-        connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::saveAnswers);
-        dialog->open();
+        askWhereToSave(this, workspace_.say("Save your answers (use your name as the file name)"),
+                       toQt(lesson_->progress().name), u"json"_s,
+                       [this](const QString& path) { saveAnswers(path); });
     };
     add(file, u"studentId"_s, msg("Student ID…"), {}, [this] {
         lesson_->askForStudent([this] {
@@ -73,7 +60,7 @@ void MainWindow::addOwnCommands() {
     add(file, u"newStudent"_s, msg("Start as another student"), {},
         [this] {
             const QString told = lesson_->startAfresh();
-            showCourse();
+            showStartPage();
             say(told);
         },
         {.enabled = [this] { return !lesson_->progress().lessons.empty(); }});
@@ -103,9 +90,8 @@ void MainWindow::addOwnCommands() {
 void MainWindow::saveAnswers(const QString& path) {
     lesson::Progress answers = lesson_->progress();
     answers.name = fromQt(QFileInfo(path).completeBaseName());
-    const SaveResult saved =
-        saveFile(path, answers.to_json(), FileKind::output, workspace_.language());
-    say(saved ? workspace_.say("Saved: {}", path) : saved.error());
+    workspace_.tellSaved(
+        path, saveFile(path, answers.to_json(), FileKind::output, workspace_.language()));
 }
 
 void MainWindow::useLessonsOf(const QString& path) {
@@ -119,11 +105,6 @@ void MainWindow::useLessonsOf(const QString& path) {
 void MainWindow::useRememberedLessons() {
     if (const QString own = workspace_.settings().text(own_key); QFile::exists(own))
         useLessonsOf(own);
-}
-
-void MainWindow::showCourse() {
-    showStartPage();
-    if (start_page_ != nullptr) start_page_->showCourse();
 }
 
 QWidget* MainWindow::makeTroubles() {
@@ -154,7 +135,7 @@ void MainWindow::followFile() {
     if (const auto* player = lesson_->player()) {
         path = toQt(player->lesson().path);
     } else if (const auto found = sim::find_scenario(fromQt(opened_name_));
-               found && !isTraceFile(toQt(*found))) {
+               found && !ui::opens_as_trace(*found)) {
         path = toQt(*found);
         if (!lessonsIn(path).isEmpty()) lesson_here_ = path;
     }

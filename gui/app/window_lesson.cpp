@@ -21,6 +21,8 @@
 #include <QStackedWidget>
 #include <QTabWidget>
 
+#include <QAction>
+#include <QFileInfo>
 #include <algorithm>
 
 namespace brokerscope::gui {
@@ -83,17 +85,13 @@ void MainWindow::connectLesson() {
             [this] { world_->showFigures(lesson_->chart()); });
     connect(lesson_, &LessonPanel::stagingChanged, world_, &WorldPanel::setStaging);
     connect(lesson_, &LessonPanel::nextWanted, this, &MainWindow::openLesson);
-    connect(lesson_, &LessonPanel::courseWanted, this, [this] {
-        showStartPage();
-        start_page_->showCourse();
-    });
+    connect(lesson_, &LessonPanel::courseWanted, this, [this] { showStartPage(); });
     connect(lesson_, &LessonPanel::failed, this, [this](const QString& why) {
         showPage();
         say(why);
     });
     connect(lesson_, &LessonPanel::progressChanged, this, [this] {
-        // Out of sight it would only cost time, at every step; it is refreshed before it is shown.
-        if (start_page_ != nullptr && start_page_->isVisible()) start_page_->refresh();
+        if (start_page_ != nullptr) start_page_->refresh();
     });
 }
 
@@ -140,7 +138,7 @@ void MainWindow::leaveRun() {
     workspace_.setPresenter(false);
 }
 
-void MainWindow::showStartPage() {
+void MainWindow::showStartPage(const QString& question) {
     // A file can be looked at without a library; both doors lead into it.
     if (const std::string why = sim::why_no_library(); !why.empty()) {
         say(toQt(why));
@@ -148,22 +146,37 @@ void MainWindow::showStartPage() {
     }
     if (start_page_ == nullptr) {
         start_page_ = new StartPage(workspace_, lesson_->library(), lesson_->progress(), this);
-        connect(start_page_, &StartPage::lessonWanted, this, [this](const QString& id) {
-            lesson_->resume(fromQt(id));
-            showPage();
-        });
-        connect(start_page_, &StartPage::scenarioWanted, this, &MainWindow::openScenario);
-        connect(start_page_, &StartPage::trackWanted, lesson_, &LessonPanel::chooseTrack);
-        connect(start_page_, &StartPage::worldWanted, this, &MainWindow::showWorld);
-        connect(start_page_, &StartPage::turned, this, &MainWindow::showPage);
+        connect(start_page_, &StartPage::asked, this, &MainWindow::onStartPageAction);
+        connect(start_page_, &StartPage::progressChanged, lesson_, &LessonPanel::saveProgress);
         pages_->addWidget(start_page_);
     }
     leaveRun();
-    start_page_->refresh();
     pages_->setCurrentWidget(start_page_);
-    start_page_->showStartPage();  // the big button has the focus
+    start_page_->showCourse(question);
     showPage();
-    commands_.refresh();  // none of the world's: it is out of sight
+}
+
+void MainWindow::showLibrary() {
+    showStartPage();
+    if (start_page_ == nullptr) return;  // there is no library, and the window has said so
+    std::vector<std::string> names;
+    for (const QString& path : recentFiles()) names.push_back(fromQt(QFileInfo(path).fileName()));
+    start_page_->showLibrary(std::move(names));
+    showPage();
+}
+
+void MainWindow::onStartPageAction(const ui::Action& action) {
+    using enum ui::Verb;
+    switch (action.verb) {
+        case open_lesson: lesson_->resume(action.value); return showPage();
+        case open_scenario: return openScenario(toQt(action.value), toQt(action.target));
+        case open_recent:
+            return openPath(recentFiles().value(static_cast<qsizetype>(action.number())));
+        case open_glossary: return lesson_->showGlossary();
+        case save_answers: return commands_.find(u"saveAnswers"_s)->trigger();
+        case start_afresh: return commands_.find(u"newStudent"_s)->trigger();
+        default: return showWorld();
+    }
 }
 
 std::function<std::string()> MainWindow::page() const {
@@ -195,9 +208,8 @@ void MainWindow::openLesson(const QString& name) {
     showPage();
 }
 
-void MainWindow::openScenario(const QString& scenario, const QString& variant, bool paused) {
+void MainWindow::openScenario(const QString& scenario, const QString& variant) {
     if (lesson_->active()) lesson_->close();
-    play_when_open_ = !paused;
     asked_name_ = scenario;
     workspace_.open(fromQt(scenario), fromQt(variant));
 }

@@ -8,11 +8,15 @@
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
+#include "gui/panels/comparison.h"
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/sandbox/share_dialog.h"
+#include "gui/widgets/style.h"
+#include "sim/screen/inspector/inspection.h"
 
+#include <QHBoxLayout>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QUrl>
@@ -23,11 +27,23 @@ using namespace Qt::StringLiterals;
 
 void MainWindow::makeSandbox() {
     sandbox_ = new SandboxPage(workspace_, manual_, this);
-    pages_->addWidget(sandbox_);
-    connect(sandbox_, &SandboxPage::told, this, [this](const QString& what) {
-        say(what);
-        showPage();
-    });
+    sandbox_settings_ = new SimplePage(
+        workspace_, this, PageLook::form,
+        [this] { return sandbox_->sandboxScreen().settings_page(workspace_.language()); },
+        [this](const ui::Action& action) {
+            if (action.verb != ui::Verb::edit_text) return sandbox_->editSettings(action);
+            asDocument([this] { showEditor(true); });
+        });
+    auto* both = new QWidget(this);
+    auto* row = new QHBoxLayout(both);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    row->addWidget(sandbox_settings_, 2);
+    row->addWidget(sandbox_, 5);
+    sandbox_settings_->setMinimumWidth(55 * grid);
+    sandbox_settings_->hide();
+    pages_->addWidget(both);
+    connect(sandbox_, &SandboxPage::changed, sandbox_settings_, &PageView::refresh);
     connect(sandbox_, &SandboxPage::changed, this, &MainWindow::showPage);
     connect(sandbox_, &SandboxPage::searchWanted, top_, &TopBar::focusSearch);
     connect(sandbox_, &SandboxPage::problemsWanted, this, [this](const sim::sandbox::Focus& focus) {
@@ -40,10 +56,6 @@ void MainWindow::makeSandbox() {
             problems_->chooseCheck(focus.check);
         });
     });
-    connect(sandbox_, &SandboxPage::faultsWanted, this,
-            [this](const QString& entity, QPoint global) {
-                asDocument([=, this] { acting_->showMenu(entity, global); });
-            });
 }
 
 QString MainWindow::linkFragment() const {
@@ -52,15 +64,26 @@ QString MainWindow::linkFragment() const {
         return u"#lesson=%1&step=%2"_s.arg(toQt(player->lesson().id))
             .arg(player->pictured_step() + 1);
     const sim::RunDocument* document = editing_->document();
-    std::string shown = workspace_.viewer().shown();
+    std::string shown = workspace_.viewer().shown() + workspace_.inspection().shown();
     if (const sim::Problems* found = problems_->problems(); found != nullptr && found->chosen())
         shown += fmt::format(" problem={} about={}", found->chosen().value_or(0), found->record());
-    const auto escaped = [](const std::string& text) {
-        return QString::fromLatin1(QUrl::toPercentEncoding(toQt(text)));
+    shown += bottomShown(Bottom::events)  ? " tab=events"
+             : sideShown(Side::inspector) ? " tab=inspector"
+             : sideShown(Side::follow)    ? " tab=follow"
+                                          : "";
+    QString link = u"#at=%1"_s.arg(workspace_.playback()->time().ns);
+    const auto put = [&](const QString& key, const QString& value) {
+        link += u'&' + key + u'=' + QString::fromLatin1(QUrl::toPercentEncoding(value));
     };
-    return u"#at=%1"_s.arg(workspace_.playback()->time().ns) + u"&shows="_s + escaped(shown) +
-           u"&variant="_s + escaped(portable_variant(document, workspace_.recording())) +
-           u"&text=%1"_s.arg(packed(portable_text(document, workspace_.recording())));
+    put(u"shows"_s, toQt(shown));
+    put(u"variant"_s, toQt(portable_variant(document, workspace_.recording())));
+    if (comparison_->comparing()) {
+        put(u"title"_s, comparison_->firstTitle());
+        put(u"besideTitle"_s, comparison_->secondTitle());
+        put(u"beside"_s, packed(comparison_->second()->save()));
+    }
+    put(u"text"_s, packed(portable_text(document, workspace_.recording())));
+    return link;
 }
 
 void MainWindow::addPageCommands() {
@@ -78,14 +101,11 @@ void MainWindow::addPageCommands() {
         file, u"sandbox"_s, msg("Sandbox"), {Qt::CTRL | Qt::Key_Home}, [this] { showSandbox(); },
         tab_of(Page::sandbox, Page::sandbox));
     add(
-        file, u"door-course"_s, msg("Course"), {}, [this] { showCourse(); },
+        file, u"door-course"_s, msg("Course"), {}, [this] { showStartPage(); },
         tab_of(Page::course, Page::lesson));
-    // Without the library of scenarios there is no home screen, and the window has said so.
-    const auto library = [this] {
-        showStartPage();
-        if (start_page_ != nullptr) start_page_->showLibrary();
-    };
-    add(file, u"door-library"_s, msg("Library"), {}, library, tab_of(Page::library, Page::run));
+    add(
+        file, u"door-library"_s, msg("Library"), {}, [this] { showLibrary(); },
+        tab_of(Page::library, Page::run));
     add(
         file, u"door-audit"_s, msg("Audit"), {}, [this] { showAudit(); },
         tab_of(Page::audit, Page::audit));
@@ -117,9 +137,7 @@ void MainWindow::showPage() {
     if (sandbox() != nullptr) page = Page::sandbox;
     if (audit_ != nullptr && pages_->currentWidget() == audit_) page = Page::audit;
     if (start_page_ != nullptr && pages_->currentWidget() == start_page_)
-        page = start_page_->page() == StartPage::Page::course    ? Page::course
-               : start_page_->page() == StartPage::Page::library ? Page::library
-                                                                 : Page::home;
+        page = start_page_->showsLibrary() ? Page::library : Page::course;
     top_->showPage(page, lesson_->state() == LessonState::preparing
                              ? workspace_.say("Preparing the lesson…")
                              : title);
@@ -136,7 +154,7 @@ void MainWindow::showSandbox() {
         workspace_.playback()->pause();
         workspace_.setPresenter(false);
     }
-    pages_->setCurrentWidget(sandbox_);
+    pages_->setCurrentWidget(sandbox_->parentWidget());
     sandbox_->setFocus();
     retranslate();
 }
@@ -158,7 +176,8 @@ bool MainWindow::openSandbox(const QString& path) {
 }
 
 SandboxPage* MainWindow::sandbox() const {
-    return sandbox_ != nullptr && pages_->currentWidget() == sandbox_ ? sandbox_ : nullptr;
+    return sandbox_ != nullptr && pages_->currentWidget() == sandbox_->parentWidget() ? sandbox_
+                                                                                      : nullptr;
 }
 
 }  // namespace brokerscope::gui

@@ -1,56 +1,31 @@
 #pragma once
-// The Audit page: configuration files in, the report of `brokerscope audit` out.
+// The Audit page in the window: its file dialogs, and the audit off the GUI thread.
 
-#include "gui/engine/workspace.h"
-#include "sim/audit/on_screen.h"
+#include "gui/page/page_view.h"
+#include "sim/screen/audit/audit_page.h"
 
-#include <QWidget>
-
-class QComboBox;
-class QLabel;
-class QPlainTextEdit;
-class QProgressBar;
-class QPushButton;
-class QTabWidget;
+#include <QStringList>
 
 namespace brokerscope::gui {
 
-class AuditPage : public QWidget {
+class AuditPage : public PageView {
     Q_OBJECT
 public:
-    explicit AuditPage(Workspace& workspace, QWidget* parent = nullptr);
+    AuditPage(Workspace& workspace, QWidget* parent);
 
     void addFiles(const QStringList& paths);
 
 Q_SIGNALS:
-    void watchWanted(const sim::audit::Replay& replay);
-    void told(const QString& what);
+    void watchWanted(const std::string& scenario, const std::string& check);
 
 private:
-    QWidget* makeInputs();
-    QWidget* makeResults();
-    QPlainTextEdit* addEditor(const QString& name, const QString& text);
-    void chooseFiles();
-    void paste();
+    ui::Block describe() override;
+    void perform(const ui::Action& action) override;
     void run();
-    void cancel();
-    void saveReport();
-    void showResult(std::expected<sim::audit::Scan, std::string> scan);
-    void refresh();
 
-    Workspace& workspace_;
-    QLabel* title_ = nullptr;
-    QLabel* lead_ = nullptr;
-    QTabWidget* files_ = nullptr;
-    QComboBox* faults_ = nullptr;
-    QComboBox* client_ = nullptr;
-    QComboBox* watch_ = nullptr;
-    QProgressBar* progress_ = nullptr;
-    QPlainTextEdit* report_ = nullptr;
-    QPushButton *add_ = nullptr, *paste_ = nullptr, *run_ = nullptr, *save_ = nullptr;
-    std::optional<sim::audit::Scan> scan_;
-    std::vector<sim::audit::Replay> replays_;
+    ui::AuditPage page_;
     JobId job_ = 0;
+    double done_ = 0;
 };
 
 }  // namespace brokerscope::gui

@@ -1,14 +1,13 @@
 #include "gui/editor/edit_panel.h"
 
 #include "gui/editor/scenario_editor.h"
-#include "gui/editor/settings_panel.h"
-#include "gui/widgets/card_button.h"
+#include "gui/page/page_view.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
+#include "sim/screen/document/draft_page.h"
 
 #include <QFileInfo>
 #include <QLabel>
-#include <QListWidget>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
@@ -24,16 +23,15 @@ EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
       tabs_(new QTabWidget(this)),
       file_(plainLabel(this)),
       editor_(new ScenarioEditor(workspace, this)),
-      errors_(new QListWidget(this)),
-      result_(wrapped({}, u"title"_s, this)),
-      note_(wrapped({}, u"quiet"_s, this)) {
+      settings_(makeSettings()),
+      status_(makeStatus()) {
     setObjectName(u"editPanel"_s);
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
     tabs_->setObjectName(u"editTabs"_s);
     tabs_->setStyleSheet(u"QTabWidget::pane { border: 0; }"_s);
     tabs_->tabBar()->setDrawBase(false);
-    tabs_->addTab(new SettingsPanel(workspace, editing, this), QString());
+    tabs_->addTab(settings_, QString());
     tabs_->addTab(editor_, QString());
     file_->setObjectName(u"quiet"_s);
     file_->setContentsMargins(0, 0, grid, grid);
@@ -41,35 +39,61 @@ EditPanel::EditPanel(Workspace& workspace, Editing& editing, QWidget* parent)
     tabs_->setCornerWidget(file_);
     connect(tabs_, &QTabWidget::currentChanged, this, [this] {
         flush();
-        setFocusProxy(tabs_->currentWidget());
         refresh();
     });
-    errors_->setObjectName(u"errors"_s);
-    errors_->setWordWrap(true);
-    errors_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    errors_->setMaximumHeight(14 * grid);
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(grid, 0, 0, grid);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
     rows->addWidget(tabs_, 1);
-    rows->addWidget(errors_);
-    rows->addWidget(result_);
-    rows->addWidget(note_);
+    rows->addWidget(status_);
 
     pause_.setSingleShot(true);
     pause_.setInterval(500);
     connect(&pause_, &QTimer::timeout, this, [this] { editing_.setText(editor_->text()); });
     connect(editor_, &QPlainTextEdit::textChanged, &pause_, qOverload<>(&QTimer::start));
-    const auto go_to = [this](const QListWidgetItem* item) {
-        const sim::DocumentError error =
-            editing_.errors().at(static_cast<std::size_t>(errors_->row(item)));
-        editor_->goTo(error.line, error.column);
-    };
-    connect(errors_, &QListWidget::itemClicked, this, go_to);
-    connect(errors_, &QListWidget::itemActivated, this, go_to);
     connect(&editing_, &Editing::changed, this, &EditPanel::refresh);
     connect(&editing_, &Editing::textWanted, this, &EditPanel::flush);
     connect(&workspace_, &Workspace::languageChanged, this, &EditPanel::refresh);
     tabs_->setCurrentWidget(editor_);
+}
+
+PageView* EditPanel::makeSettings() {
+    return new SimplePage(
+        workspace_, this, PageLook::form,
+        [this] {
+            return editing_.document() == nullptr
+                       ? ui::Block{}
+                       : ui::settings_page(editing_.draft(), typed_, workspace_.speech());
+        },
+        [this](const ui::Action& action) {
+            if (editing_.document() == nullptr) return;
+            if (const auto change =
+                    change_by(action, editing_.draft(), typed_, workspace_.speech()))
+                editing_.change(change->document, change->name);
+        });
+}
+
+PageView* EditPanel::makeStatus() {
+    auto* status = new SimplePage(
+        workspace_, this, PageLook::form,
+        [this] {
+            ui::Block page;
+            if (editing_.document() == nullptr) return page;
+            const std::vector<sim::DocumentError>& errors = editing_.errors();
+            if (tabs_->currentWidget() == editor_ || !errors.empty() || editing_.isRunning())
+                page = ui::draft_page({errors, editing_.whole().actions, editing_.isRunning()},
+                                      workspace_.speech());
+            if (errors.empty() && !editing_.isRunning()) page.add_text(result_, ui::Tone::title);
+            return page;
+        },
+        [this](const ui::Action& action) {
+            if (action.verb == ui::Verb::discard_draft) return editing_.discardDraft();
+            const sim::DocumentError error = editing_.errors().at(action.number());
+            tabs_->setCurrentWidget(editor_);
+            editor_->goTo(error.line, error.column);
+        });
+    status->setHighAsItsPage();
+    return status;
 }
 
 void EditPanel::flush() {
@@ -80,13 +104,21 @@ void EditPanel::flush() {
 
 void EditPanel::showSettings() { tabs_->setCurrentIndex(0); }
 
+void EditPanel::focusInput() {
+    QWidget* filter = settings_->isVisible() ? settings_->widgetOf(u"settingFilter"_s) : nullptr;
+    (filter != nullptr ? filter : editor_)->setFocus();
+}
+
 void EditPanel::showMistake() {
     tabs_->setCurrentWidget(editor_);
     if (!editing_.errors().empty())
         editor_->goTo(editing_.errors().front().line, editing_.errors().front().column);
 }
 
-void EditPanel::showResult(const QString& result) { result_->setText(result); }
+void EditPanel::showResult(const QString& result) {
+    result_ = fromQt(result);
+    status_->refresh();
+}
 
 void EditPanel::refresh() {
     const sim::RunDocument* document = editing_.document();
@@ -105,23 +137,9 @@ void EditPanel::refresh() {
     tabs_->setTabText(0, workspace_.say("Settings"));
     tabs_->setTabText(1, workspace_.say("Text"));
     editor_->setAccessibleName(workspace_.say("Scenario text"));
-    errors_->setAccessibleName(workspace_.say("Errors"));
     editor_->showErrors(editing_.errors());
-    errors_->clear();
-    for (const sim::DocumentError& error : editing_.errors())
-        errors_->addItem(
-            error.line == 0
-                ? toQt(error.message)
-                : workspace_.say("Line {}: {}", QString::number(error.line), toQt(error.message)));
-    errors_->setVisible(errors_->count() > 0);
-    result_->setVisible(errors_->count() == 0 && !editing_.isRunning());
-    note_->setVisible(editing_.isRunning() || errors_->count() > 0 ||
-                      tabs_->currentWidget() == editor_);
-    if (editing_.isRunning())
-        return note_->setText(workspace_.say("Running the new text… Another change stops that."));
-    note_->setText(workspace_.say(
-        errors_->count() > 0 ? msg("The stage shows the last text that was valid.")
-                             : msg("A change reruns the scenario. Ctrl+Space lists what fits.")));
+    settings_->refresh();
+    status_->refresh();
 }
 
 }  // namespace brokerscope::gui

@@ -137,7 +137,8 @@ void Editing::end() {
     }
     const QString key = keptKey(path_, workspace_.branches().front().recording->scenario().variant);
     if (!isUnsaved()) {
-        if (!workspace_.settings().text(key).isEmpty()) workspace_.settings().set(key, QString());
+        if (!workspace_.settings().text(key).isEmpty())
+            workspace_.settings().setValue(key, QString());
         return;
     }
     const sim::RunDocument now = document()->subject != nullptr ? *document()->subject : draft();
@@ -149,7 +150,7 @@ void Editing::end() {
                      {u"ownsFile"_s, !now.path.empty()},
                      {u"at"_s, QString::number(workspace_.playback()->time().ns)}};
     if (now.text != on_disk_) kept[u"text"_s] = toQt(now.text);
-    workspace_.settings().set(
+    workspace_.settings().setValue(
         key, QString::fromUtf8(QJsonDocument(kept).toJson(QJsonDocument::Compact)));
 }
 
@@ -167,7 +168,7 @@ void Editing::restore() {
     workspace_.playback()->seek(core::Instant{kept[u"at"_s].toString().toLongLong()});
     change(wanted, fromQt(workspace_.say("unsaved")));
     if (!errors_.empty()) Q_EMIT failed();
-    Q_EMIT told(
+    Q_EMIT workspace_.told(
         workspace_.say("Your unsaved changes are back. Ctrl+Z shows the file without them."));
 }
 
@@ -194,6 +195,13 @@ void Editing::setText(const QString& text) {
     sim::RunDocument wanted = whole();
     wanted.text = fromQt(text);
     change(wanted, fromQt(workspace_.say("edited")));
+}
+
+void Editing::discardDraft() {
+    workspace_.engine().cancel(std::exchange(job_, 0));
+    text_ = whole().text;
+    errors_.clear();
+    Q_EMIT changed();
 }
 
 bool Editing::takeFile() {

@@ -42,6 +42,8 @@ public:
 
     /// Reruns, and stays at the same time.
     void setText(const QString& text);
+    /// Returns to the text of the run on the stage.
+    void discardDraft();
     /// With the actions of the current branch. Pre: there is a document.
     sim::RunDocument whole() const;
     /// With the editor's text, and the actions of the current branch. Pre: there is a document.
@@ -59,7 +61,6 @@ public:
 
 Q_SIGNALS:
     void changed();
-    void told(const QString& what);
     /// A text that did not come from the editor has errors.
     void failed();
     /// A changed document without a file has been written there.

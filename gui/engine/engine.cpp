@@ -18,69 +18,35 @@ void JobControl::report(double part, const QString& text) const {
 }
 
 Engine::Engine(QObject* parent) : QObject(parent) {
-    for (Lane& lane : lanes_) lane.thread = std::thread([this, &lane] { work(lane); });
+    for (QThreadPool& lane : lanes_) {
+        lane.setMaxThreadCount(1);
+        lane.setExpiryTimeout(-1);
+    }
 }
 
 Engine::~Engine() {
-    cancelAll();
-    {
-        const std::scoped_lock lock(mutex_);
-        stopping_ = true;
-    }
-    wake_.notify_all();
-    for (Lane& lane : lanes_) lane.thread.join();
+    for (const auto& [job, cancelled] : unanswered_) cancelled->store(true);
+    for (QThreadPool& lane : lanes_) lane.waitForDone();
 }
 
-JobId Engine::enqueue(Lane& lane, Task task) {
-    const JobId id = next_job_++;
-    auto cancelled = std::make_shared<std::atomic<bool>>(false);
-    open_.emplace_back(id, cancelled);
-    {
-        const std::scoped_lock lock(mutex_);
-        lane.queue.push_back({id, std::move(task), std::move(cancelled)});
-    }
-    wake_.notify_all();
-    if (++unanswered_ == 1) Q_EMIT busyChanged(true);
-    return id;
-}
-
-void Engine::work(Lane& lane) {
-    for (;;) {
-        Job job;
-        {
-            std::unique_lock lock(mutex_);
-            wake_.wait(lock, [&] { return stopping_ || !lane.queue.empty(); });
-            if (stopping_) return;
-            job = std::move(lane.queue.front());
-            lane.queue.pop_front();
-        }
-        Reply reply;
-        if (!job.cancelled->load()) {
-            JobControl control;
-            control.engine_ = this;
-            control.job_ = job.id;
-            control.cancelled_ = job.cancelled;
-            reply = job.task(control);
-        }
-        job.task = {};
-        QMetaObject::invokeMethod(
-            this, [this, job, reply] { answer(job, reply); }, Qt::QueuedConnection);
-    }
-}
-
-void Engine::answer(const Job& job, const Reply& reply) {
-    std::erase_if(open_, [&](const auto& open) { return open.first == job.id; });
-    if (reply && !job.cancelled->load()) reply();
-    if (--unanswered_ == 0) Q_EMIT busyChanged(false);
+JobId Engine::enqueue(QThreadPool& lane, Task task) {
+    JobControl control;
+    control.engine_ = this;
+    control.job_ = next_job_++;
+    control.cancelled_ = unanswered_[control.job_] = std::make_shared<std::atomic<bool>>(false);
+    lane.start([this, control, work = std::move(task)] {
+        const auto answer = [this, control, reply = control.goOn() ? work(control) : Reply()] {
+            if (control.goOn()) reply();
+            unanswered_.erase(control.job_);
+        };
+        QMetaObject::invokeMethod(this, answer, Qt::QueuedConnection);
+    });
+    return control.job_;
 }
 
 void Engine::cancel(JobId job) {
-    for (const auto& [id, cancelled] : open_)
-        if (id == job) cancelled->store(true);
-}
-
-void Engine::cancelAll() {
-    for (const auto& [id, cancelled] : open_) cancelled->store(true);
+    if (const auto found = unanswered_.find(job); found != unanswered_.end())
+        found->second->store(true);
 }
 
 bool Engine::waitUntilIdle(int limit_ms) {

@@ -1,8 +1,8 @@
 #pragma once
 // The worker threads: runs are made on them, and answers come back in the window's thread.
 //
-// A job is a function of nothing that changes (recordings are immutable), so no lock is needed but
-// that of the queue. Jobs are done one after another, in order; the window never waits for one.
+// A job is a function of nothing that changes (recordings are immutable), so no lock is needed.
+// Jobs are done one after another, in order; the window never waits for one.
 // Long jobs that the user has not asked for have a second thread, so that they delay no others.
 
 #include "gui/engine/text.h"
@@ -11,19 +11,16 @@
 
 #include <QObject>
 
+#include <QThreadPool>
 #include <array>
 #include <atomic>
-#include <condition_variable>
 #include <cstdint>
-#include <deque>
 #include <expected>
 #include <functional>
+#include <map>
 #include <memory>
-#include <mutex>
 #include <string>
-#include <thread>
 #include <utility>
-#include <vector>
 
 namespace brokerscope::gui {
 
@@ -84,30 +81,18 @@ public:
               std::function<void(Answer<RecordingPtr>)> done);
 
     void cancel(JobId job);
-    void cancelAll();
-    bool busy() const { return unanswered_ > 0; }
+    bool busy() const { return !unanswered_.empty(); }
     /// Handles events of the window until no job is left: scripts and tests. False after
     /// `limit_ms`.
     bool waitUntilIdle(int limit_ms = 60'000);
 
 Q_SIGNALS:
-    void busyChanged(bool busy);
     void progressed(quint64 job, double part, const QString& text);
 
 private:
     friend class JobControl;
     using Reply = std::function<void()>;
     using Task = std::function<Reply(const JobControl&)>;
-    struct Job {
-        JobId id = 0;
-        Task task;
-        std::shared_ptr<std::atomic<bool>> cancelled;
-    };
-
-    struct Lane {
-        std::deque<Job> queue;  // under mutex_
-        std::thread thread;
-    };
 
     template <class Work, class Done>
     static Task taskOf(Work work, Done done) {
@@ -117,17 +102,11 @@ private:
             return [result, done]() mutable { done(std::move(*result)); };
         };
     }
-    JobId enqueue(Lane& lane, Task task);
-    void work(Lane& lane);
-    void answer(const Job& job, const Reply& reply);
+    JobId enqueue(QThreadPool& lane, Task task);
 
-    std::mutex mutex_;
-    std::condition_variable wake_;
-    std::vector<std::pair<JobId, std::shared_ptr<std::atomic<bool>>>> open_;  // window's thread
-    bool stopping_ = false;                                                   // under mutex_
+    std::map<JobId, std::shared_ptr<std::atomic<bool>>> unanswered_;  // true: canceled
     JobId next_job_ = 1;
-    int unanswered_ = 0;
-    std::array<Lane, 2> lanes_;
+    std::array<QThreadPool, 2> lanes_;  // of one thread each
 };
 
 }  // namespace brokerscope::gui

@@ -30,23 +30,6 @@ public:
     /// False: no timer; whoever plays calls `advance` (scripts, tests).
     void setTimer(bool on);
 
-    // The playhead's functions, in Qt's spelling.
-    std::size_t firstPlace() const { return first_place(); }
-    bool atStart() const { return at_start(); }
-    bool atEnd() const { return at_end(); }
-    bool stepForward() { return step_forward(); }
-    bool stepBack() { return step_back(); }
-    bool toStart() { return to_start(); }
-    bool toEnd() { return to_end(); }
-    bool toCause() { return to_cause(); }
-    bool toEffect() { return to_effect(); }
-    double hopSeconds() const { return hop_seconds(); }
-    void setHopSeconds(double seconds) { set_hop_seconds(seconds); }
-    void defaultSpeed() { default_speed(); }
-    void setExpress(bool express) { set_express(express); }
-    void setReducedMotion(bool reduced) { set_reduced_motion(reduced); }
-    void clearHorizon() { clear_horizon(); }
-
 Q_SIGNALS:
     void moved();
     /// The cursor stands still, and the picture is coming to rest.

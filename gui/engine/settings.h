@@ -1,11 +1,7 @@
 #pragma once
 // What the window remembers between two starts: one local file, nothing else, nothing elsewhere.
 
-#include <QString>
-
-#include <memory>
-
-class QSettings;
+#include <QSettings>
 
 namespace brokerscope::gui {
 
@@ -14,22 +10,13 @@ namespace brokerscope::gui {
 /// written to.
 QString settingsFolder();
 
-class Settings {
+class Settings : public QSettings {
 public:
-    Settings();
-    ~Settings();
+    Settings() : QSettings(settingsFolder() + QStringLiteral("/window.ini"), IniFormat) {}
 
-    QString text(const QString& key, const QString& otherwise = {}) const;
-    bool flag(const QString& key, bool otherwise = false) const;
-    double number(const QString& key, double otherwise) const;
-    QByteArray bytes(const QString& key) const;
-    void set(const QString& key, const QString& value);
-    void set(const QString& key, bool value);
-    void set(const QString& key, double value);
-    void set(const QString& key, const QByteArray& value);
-
-private:
-    std::unique_ptr<QSettings> file_;
+    QString text(const QString& key, const QString& otherwise = {}) const {
+        return value(key, otherwise).toString();
+    }
 };
 
 }  // namespace brokerscope::gui

@@ -19,6 +19,11 @@ const QString theme_key = QStringLiteral("theme");
 const QString motion_key = QStringLiteral("reduced_motion");
 const QString speed_key = QStringLiteral("hop_seconds");
 
+double keptSpeed(const Settings& settings) {
+    const double seconds = settings.value(speed_key).toDouble();
+    return seconds > 0 ? seconds : Playback::hop_seconds_default;
+}
+
 }  // namespace
 
 Workspace::Workspace(QObject* parent)
@@ -27,8 +32,7 @@ Workspace::Workspace(QObject* parent)
       theme_(&scene::light_theme()) {
     language_ = sim::language_for(fromQt(settings_.text(language_key, QLocale::system().name())));
     theme_ = &scene::theme_named(fromQt(settings_.text(theme_key, QStringLiteral("light"))));
-    reduced_motion_ = settings_.flag(motion_key, systemReducesMotion());
-    connect(&engine_, &Engine::busyChanged, this, &Workspace::busyChanged);
+    reduced_motion_ = settings_.value(motion_key, systemReducesMotion()).toBool();
     connect(&engine_, &Engine::progressed, this, &Workspace::progressed);
 }
 
@@ -36,7 +40,7 @@ Workspace::~Workspace() = default;
 
 void Workspace::open(const std::string& name, const std::string& variant,
                      std::vector<scenario::Fault> edits) {
-    if (opening_ != 0) engine_.cancel(opening_);
+    engine_.cancel(opening_);
     opening_ = engine_.open({name, variant, std::move(edits)}, [this](Answer<RecordingPtr> made) {
         opening_ = 0;
         if (made)
@@ -47,18 +51,14 @@ void Workspace::open(const std::string& name, const std::string& variant,
 }
 
 void Workspace::open(RecordingPtr recording, const std::string& name) {
-    if (opening_ != 0) engine_.cancel(std::exchange(opening_, 0));
+    engine_.cancel(std::exchange(opening_, 0));
     start(std::move(recording), name);
 }
 
 void Workspace::start(RecordingPtr recording, const std::string& name) {
     if (isOpen()) Q_EMIT closing();
     branches_ = sim::Branches(recording, name.empty() ? recording->scenario().id : name);
-    viewer_.reset();
-    inspection_->reset();
-    hovered_.clear();
-    focus_.clear();
-    kept_.clear();
+    forgetRun();
     use(std::move(recording), std::nullopt);
     Q_EMIT opened();
     Q_EMIT branchesChanged();
@@ -67,6 +67,13 @@ void Workspace::start(RecordingPtr recording, const std::string& name) {
     Q_EMIT focusChanged();
     Q_EMIT moved();
     Q_EMIT pictureChanged();
+}
+
+void Workspace::forgetRun() {
+    viewer_.reset();
+    inspection_->reset();
+    focus_.clear();
+    kept_.clear();
 }
 
 void Workspace::extend(RecordingPtr longer) {
@@ -78,17 +85,13 @@ void Workspace::extend(RecordingPtr longer) {
 }
 
 void Workspace::close() {
-    if (opening_ != 0) engine_.cancel(std::exchange(opening_, 0));
+    engine_.cancel(std::exchange(opening_, 0));
     if (!isOpen()) return;
     Q_EMIT closing();
     playback_->pause();
     playback_.release()->deleteLater();
     branches_ = {};
-    viewer_.reset();
-    inspection_->reset();
-    hovered_.clear();
-    focus_.clear();
-    kept_.clear();
+    forgetRun();
     Q_EMIT closed();
     Q_EMIT branchesChanged();
     Q_EMIT pictureChanged();
@@ -96,10 +99,9 @@ void Workspace::close() {
 
 void Workspace::use(RecordingPtr recording, std::optional<core::Instant> time) {
     auto next = std::make_unique<Playback>(std::move(recording));
-    next->setHopSeconds(playback_ ? playback_->hopSeconds()
-                                  : settings_.number(speed_key, Playback::hop_seconds_default));
+    next->set_hop_seconds(playback_ ? playback_->hop_seconds() : keptSpeed(settings_));
     next->set_real_time(playback_ && playback_->real_time());
-    next->setReducedMotion(reduced_motion_);
+    next->set_reduced_motion(reduced_motion_);
     next->setTimer(!manual_time_);
     if (time) next->seek(*time);
     if (playback_) {
@@ -117,9 +119,8 @@ void Workspace::use(RecordingPtr recording, std::optional<core::Instant> time) {
     connect(playback_.get(), &Playback::settling, this, &Workspace::pictureChanged);
     connect(playback_.get(), &Playback::playingChanged, this, &Workspace::playingChanged);
     connect(playback_.get(), &Playback::speedChanged, this, [this] {
-        const double seconds = playback_->hopSeconds();
-        if (settings_.number(speed_key, Playback::hop_seconds_default) != seconds)
-            settings_.set(speed_key, seconds);
+        const double seconds = playback_->hop_seconds();
+        if (keptSpeed(settings_) != seconds) settings_.setValue(speed_key, seconds);
         Q_EMIT speedChanged();
         Q_EMIT pictureChanged();
     });
@@ -205,10 +206,9 @@ void Workspace::perform(const ui::Action& action) {
     if (selects || follows) Q_EMIT pictureChanged();
 }
 
-void Workspace::hover(const std::string& entity) {
-    if (hovered_ == entity) return;
-    hovered_ = entity;
-    Q_EMIT hoverChanged();
+bool Workspace::tellSaved(const QString& file, const SaveResult& saved) {
+    Q_EMIT told(saved ? say("Saved: {}", file) : saved.error());
+    return saved.has_value();
 }
 
 void Workspace::setFocus(EntityIds focus, EntityIds kept) {
@@ -236,7 +236,7 @@ void Workspace::setLanguage(const std::string& language, Keeps keeps) {
     const std::string to(sim::language_for(language));
     if (language_ == to) return;
     language_ = to;
-    if (keeps == Keeps::for_good) settings_.set(language_key, toQt(to));
+    if (keeps == Keeps::for_good) settings_.setValue(language_key, toQt(to));
     Q_EMIT languageChanged();
     Q_EMIT pictureChanged();
 }
@@ -245,7 +245,7 @@ void Workspace::setTheme(const std::string& name, Keeps keeps) {
     const scene::Theme& to = scene::theme_named(name);
     if (theme_ == &to) return;
     theme_ = &to;
-    if (keeps == Keeps::for_good) settings_.set(theme_key, toQt(to.name));
+    if (keeps == Keeps::for_good) settings_.setValue(theme_key, toQt(to.name));
     Q_EMIT themeChanged();
     Q_EMIT pictureChanged();
 }
@@ -259,8 +259,8 @@ void Workspace::setPresenter(bool presenter) {
 
 void Workspace::setReducedMotion(bool reduced) {
     reduced_motion_ = reduced;
-    settings_.set(motion_key, reduced);
-    if (playback_) playback_->setReducedMotion(reduced);
+    settings_.setValue(motion_key, reduced);
+    if (playback_) playback_->set_reduced_motion(reduced);
 }
 
 scene::Look Workspace::look(scene::Size size) const {

@@ -4,6 +4,7 @@
 
 #include "gui/engine/engine.h"
 #include "gui/engine/playback.h"
+#include "gui/engine/save_file.h"
 #include "gui/engine/settings.h"
 #include "sim/picture/scene/moment.h"
 #include "sim/screen/document/branches.h"
@@ -93,8 +94,6 @@ public:
     // Selection. Ids are those of sim/picture/scene/drawing/draw_list.h; empty: none.
     const std::string& selected() const;
     void select(const std::string& entity);
-    const std::string& hovered() const { return hovered_; }
-    void hover(const std::string& entity);
     /// What a lesson points at.
     void setFocus(EntityIds focus, EntityIds kept = {});
     const EntityIds& focus() const { return focus_; }
@@ -107,6 +106,9 @@ public:
     ui::Inspection& inspection() { return *inspection_; }
     /// See `ui::Inspection::perform`.
     void perform(const ui::Action& action);
+
+    /// Says that `file` was saved, or why not.
+    bool tellSaved(const QString& file, const SaveResult& saved);
 
     // What may be seen.
     /// Outside lessons, or when a lesson says so: verdicts and ends may be shown.
@@ -153,16 +155,15 @@ Q_SIGNALS:
     /// An act has made branch `index`, which is now the current one.
     void acted(int index);
     void selectionChanged();
-    void hoverChanged();
     void followedChanged();
     void focusChanged();
     void languageChanged();
     void themeChanged();
     void presenterChanged();
     void revealsChanged();
-    void busyChanged(bool busy);
     void progressed(quint64 job, double part, const QString& text);
-    /// A sentence for a person.
+    /// Sentences for the user.
+    void told(const QString& message);
     void failed(const QString& message);
     /// A picture may be another now: the cursor, the selection, the look, the branch.
     void pictureChanged();
@@ -170,6 +171,7 @@ Q_SIGNALS:
 private:
     void use(RecordingPtr recording, std::optional<core::Instant> time);
     void start(RecordingPtr recording, const std::string& name);
+    void forgetRun();
     void enterBranch(core::Instant time);
 
     Settings settings_;
@@ -178,7 +180,6 @@ private:
     sim::Viewer viewer_;
     Actor actor_;
     std::unique_ptr<ui::Inspection> inspection_;
-    std::string hovered_;
     EntityIds focus_;
     EntityIds kept_;  // in sight for the lesson's sake
     bool reveals_all_ = true;

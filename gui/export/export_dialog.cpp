@@ -2,18 +2,16 @@
 
 #include "gui/canvas/painter.h"
 #include "gui/engine/text.h"
+#include "gui/widgets/card_button.h"
 #include "gui/widgets/choice_box.h"
-#include "gui/widgets/file_row.h"
-#include "gui/widgets/format.h"
 #include "gui/widgets/plain_label.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 #include "sim/picture/export/svg.h"
 
 #include <QDir>
 #include <QFileInfo>
-#include <QFormLayout>
 #include <QLabel>
-#include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
 #include <QStandardPaths>
@@ -46,11 +44,10 @@ ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sour
       sources_(std::move(sources)),
       what_(new ChoiceBox(this)),
       form_(new ChoiceBox(this)),
-      file_(new QLineEdit(this)),
       complaint_(plainLabel(this)) {
-    setObjectName(u"exportDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(web_page ? workspace.say("Export web page") : workspace.say("Export image"));
+    QFormLayout* rows =
+        makeForm(*this, u"exportDialog"_s,
+                 web_page ? workspace.say("Export web page") : workspace.say("Export image"));
     what_->setObjectName(u"exportWhat"_s);
     what_->addItems({workspace.say("Whole window"), workspace.say("Stage"),
                      workspace.say("Space-time diagram")});
@@ -64,7 +61,6 @@ ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sour
     form_->setObjectName(u"exportForm"_s);
     form_->addItems({u"PNG"_s, workspace.say("PNG (2× resolution)"), u"SVG"_s,
                      workspace.say("HTML (playable web page)")});
-    file_->setObjectName(u"exportFile"_s);
     complaint_->setObjectName(u"fail"_s);
     complaint_->setWordWrap(true);
     complaint_->hide();
@@ -72,24 +68,17 @@ ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sour
     button->setObjectName(u"exportSave"_s);
     button->setDefault(true);
 
-    auto* rows = new QFormLayout(this);
-    rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
-    rows->setSpacing(grid);
     what_->setVisible(!web_page);
     form_->setVisible(!web_page);
     if (web_page) {
         form_->setCurrentIndex(page);
-        auto* use = new QLabel(
-            workspace.say(
-                "The page plays offline in any browser. You can host it or send it as a file."),
-            this);
-        use->setWordWrap(true);
-        rows->addRow(use);
+        rows->addRow(wrapped(workspace.say(
+            "The page plays offline in any browser. You can host it or send it as a file.")));
     } else {
         rows->addRow(workspace.say("View"), what_);
         rows->addRow(workspace.say("Format"), form_);
     }
-    rows->addRow(workspace.say("File"), fileRow(*file_, workspace, *this));
+    file_ = addFileRow(*rows, workspace, u"exportFile"_s);
     rows->addRow(complaint_);
     rows->addRow(button);
     resize(64 * grid, sizeHint().height());
@@ -125,7 +114,7 @@ void ExportDialog::save() {
     QDir().mkpath(QFileInfo(file).absolutePath());
     if (form_->currentIndex() == page) return writePage(file);
     if (const SaveResult saved = write(file); !saved) return tell(saved.error());
-    Q_EMIT written(file);
+    workspace_.tellSaved(file, {});
     close();
 }
 
@@ -142,13 +131,9 @@ void ExportDialog::writePage(const QString& file) {
             return saveFile(file, make(), FileKind::output, language);
         },
         [alive, workspace = &workspace_, file](const SaveResult& saved) {
-            if (alive.isNull()) {
-                if (!saved) Q_EMIT workspace->failed(saved.error());
-                return;
-            }
-            if (!saved) return alive->tell(saved.error());
-            Q_EMIT alive->written(file);
-            alive->close();
+            if (alive && !saved) return alive->tell(saved.error());
+            workspace->tellSaved(file, saved);
+            if (alive) alive->close();
         });
 }
 

@@ -33,9 +33,6 @@ public:
     ExportDialog(Workspace& workspace, WorldPanel& world, Sources sources, bool web_page,
                  QWidget* parent);
 
-Q_SIGNALS:
-    void written(const QString& file);
-
 private:
     void propose();
     void save();
@@ -48,7 +45,7 @@ private:
     Sources sources_;
     QComboBox* what_;
     QComboBox* form_;
-    QLineEdit* file_;
+    QLineEdit* file_ = nullptr;
     QLabel* complaint_;
 };
 

@@ -79,7 +79,7 @@ void Film::drawOne() {
         return;
     }
     Q_EMIT drawn(frames_);
-    if (playback.time() >= stretch_.to || playback.atEnd() ||
+    if (playback.time() >= stretch_.to || playback.at_end() ||
         frames_ == frames_a_second * seconds_max) {
         next_.stop();
         rest();

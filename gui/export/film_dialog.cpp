@@ -2,17 +2,16 @@
 
 #include "gui/canvas/painter.h"
 #include "gui/engine/text.h"
-#include "gui/widgets/file_row.h"
+#include "gui/widgets/card_button.h"
+#include "gui/widgets/format.h"
 #include "gui/widgets/plain_label.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
-#include "sim/picture/scene/timeline/timeline.h"
 #include "sim/scenario/format/forms.h"
 
 #include <QDir>
 #include <QFileInfo>
-#include <QFormLayout>
 #include <QLabel>
-#include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
 #include <QStandardPaths>
@@ -45,16 +44,20 @@ FilmDialog::FilmDialog(Workspace& workspace, QWidget& picture, const QString& ti
       picture_(picture),
       from_(new QLineEdit(this)),
       to_(new QLineEdit(this)),
-      file_(new QLineEdit(this)),
       state_(plainLabel(this)),
       make_(new QPushButton(this)),
       film_(workspace, [this] { return frame(); }, this) {
-    setObjectName(u"filmDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(workspace.say("Export video"));
+    QFormLayout* rows = makeForm(*this, u"filmDialog"_s, workspace.say("Export video"));
+    rows->addRow(
+        wrapped(workspace.say("Records the current view at the current playback speed. The "
+                              "file extension selects the format: .gif, .mp4 or .webm.")));
+    rows->addRow(workspace.say("From"), from_);
+    rows->addRow(workspace.say("To"), to_);
+    file_ = addFileRow(*rows, workspace, u"filmFile"_s);
+    rows->addRow(state_);
+    rows->addRow(make_);
     from_->setObjectName(u"filmFrom"_s);
     to_->setObjectName(u"filmTo"_s);
-    file_->setObjectName(u"filmFile"_s);
     make_->setObjectName(u"filmMake"_s);
     make_->setDefault(true);
     state_->setWordWrap(true);
@@ -65,28 +68,13 @@ FilmDialog::FilmDialog(Workspace& workspace, QWidget& picture, const QString& ti
     Playback scout(playback.shared());
     scout.seek(playback.position());
     for (int i = 0; i < steps_proposed; ++i)
-        if (!(playback.atStart() ? scout.stepForward() : scout.stepBack())) break;
+        if (!(playback.at_start() ? scout.step_forward() : scout.step_back())) break;
     from_->setText(seconds(std::min(scout.time(), playback.time())));
     to_->setText(seconds(std::max(scout.time(), playback.time())));
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::MoviesLocation);
     QString name = title;
     name.replace(u'/', u'-');
     file_->setText(QDir(folder.isEmpty() ? QDir::homePath() : folder).filePath(name + u".gif"_s));
-
-    auto* hint =
-        new QLabel(workspace.say("Records the current view at the current playback speed. The "
-                                 "file extension selects the format: .gif, .mp4 or .webm."),
-                   this);
-    hint->setWordWrap(true);
-    auto* rows = new QFormLayout(this);
-    rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
-    rows->setSpacing(grid);
-    rows->addRow(hint);
-    rows->addRow(workspace.say("From"), from_);
-    rows->addRow(workspace.say("To"), to_);
-    rows->addRow(workspace.say("File"), fileRow(*file_, workspace, *this));
-    rows->addRow(state_);
-    rows->addRow(make_);
     resize(64 * grid, sizeHint().height());
 
     followFilm();
@@ -96,21 +84,20 @@ FilmDialog::FilmDialog(Workspace& workspace, QWidget& picture, const QString& ti
 void FilmDialog::followFilm() {
     connect(make_, &QPushButton::clicked, this, &FilmDialog::begin);
     connect(&film_, &Film::drawn, this, [this](int frames) {
-        const auto time =
-            QString::fromStdString(sim::scene::clock_text(workspace_.playback()->time()));
-        tell(workspace_.say("Rendering frame {} ({})…", frames, time));
+        state_->setText(workspace_.say("Rendering frame {} ({})…", frames,
+                                       timeText(workspace_.playback()->time())));
     });
     connect(&film_, &Film::written, this, [this](const QString& file) {
-        Q_EMIT written(file);
+        workspace_.tellSaved(file, {});
         close();
     });
     connect(&film_, &Film::failed, this, [this](const QString& why) {
         setDrawing(false);
-        tell(why);
+        state_->setText(why);
     });
     connect(&film_, &Film::framesLeft, this, [this](const QString& folder, const QString& command) {
         setDrawing(false);
-        tell(workspace_.say(
+        state_->setText(workspace_.say(
             "ffmpeg is not installed. The frames are in {}. Install ffmpeg, then run:\n{}", folder,
             command));
     });
@@ -122,8 +109,6 @@ void FilmDialog::setDrawing(bool drawing) {
     drawing_ = drawing;
 }
 
-void FilmDialog::tell(const QString& text) { state_->setText(text); }
-
 void FilmDialog::begin() {
     if (drawing_) {
         close();  // what was drawn goes with it
@@ -132,11 +117,12 @@ void FilmDialog::begin() {
     const auto from = instantIn(*from_);
     const auto to = instantIn(*to_);
     if (!from || !to || *from >= *to)
-        return tell(
+        return state_->setText(
             workspace_.say("Enter times such as 0.5s and 3s. From must be earlier than To."));
     const QString file = file_->text().trimmed();
     if (QFileInfo(file).suffix().isEmpty())
-        return tell(workspace_.say("The file name needs an extension: .gif, .mp4 or .webm."));
+        return state_->setText(
+            workspace_.say("The file name needs an extension: .gif, .mp4 or .webm."));
     QDir().mkpath(QFileInfo(file).absolutePath());
     setDrawing(true);
     film_.make(file, {*from, *to});
@@ -151,8 +137,7 @@ QImage FilmDialog::frame() const {
     painter.setFont(fontOf({.size = theme.text, .face = sim::scene::Face::mono}));
     painter.setPen(colourOf(theme.ink));
     painter.drawText(image.rect().adjusted(grid, 0, -grid, -grid / 2),
-                     Qt::AlignBottom | Qt::AlignRight,
-                     QString::fromStdString(sim::scene::clock_text(workspace_.playback()->time())));
+                     Qt::AlignBottom | Qt::AlignRight, timeText(workspace_.playback()->time()));
     return image;
 }
 

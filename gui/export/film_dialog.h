@@ -20,13 +20,9 @@ public:
     /// `picture`: what is filmed, with the clock in its corner.
     FilmDialog(Workspace& workspace, QWidget& picture, const QString& title, QWidget* parent);
 
-Q_SIGNALS:
-    void written(const QString& file);
-
 private:
     void followFilm();
     void begin();
-    void tell(const QString& text);
     void setDrawing(bool drawing);
     QImage frame() const;
 
@@ -34,7 +30,7 @@ private:
     QWidget& picture_;
     QLineEdit* from_;
     QLineEdit* to_;
-    QLineEdit* file_;
+    QLineEdit* file_ = nullptr;
     QLabel* state_;
     QPushButton* make_;
     bool drawing_ = false;

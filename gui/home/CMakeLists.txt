@@ -1,5 +1,5 @@
 brokerscope_library(gui/home QT
-    SOURCES card_pictures.cpp course_list.cpp lesson_finder.cpp lesson_row.cpp library_page.cpp start_page.cpp
-    DEPENDS gui/widgets gui/engine sim/lessons/play sim/lessons/model sim/session sim/picture/scene sim/scenario
-            gui/canvas sim/picture/stage sim/screen/playback
+    SOURCES card_pictures.cpp start_page.cpp
+    DEPENDS gui/widgets gui/engine gui/page sim/session sim/picture/scene sim/scenario
+            gui/canvas sim/picture/stage sim/screen/playback sim/screen/course
     LIBRARIES Qt6::Widgets fmt::fmt)

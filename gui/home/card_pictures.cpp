@@ -39,7 +39,6 @@ class CardPicture final : public QWidget {
 public:
     CardPicture(CardPictures& pictures, std::string scenario)
         : pictures_(&pictures), scenario_(std::move(scenario)) {
-        setObjectName(QStringLiteral("cardPicture"));
         setAttribute(Qt::WA_TransparentForMouseEvents);
         setFixedHeight(19 * grid);
     }

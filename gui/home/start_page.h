@@ -1,81 +1,58 @@
 #pragma once
-// The home screen: two doors. *Course* is a path of lessons, each asking before it shows;
-// *Library* holds the scenarios as cards, for those who look for one.
-//
-// In the course nothing names an outcome: a lesson is called by its title alone. Everything can be
-// reached with Tab, arrows and Return; Escape goes back to the doors.
+// The course and the library in the window. Everything on them can be reached with Tab, the arrow
+// keys and Enter.
 
-#include "gui/engine/workspace.h"
-#include "gui/home/library_page.h"
-#include "sim/lessons/model/load.h"
-#include "sim/lessons/play/progress.h"
+#include "gui/page/page_view.h"
+#include "sim/screen/course/course_page.h"
+#include "sim/screen/course/library_page.h"
 
-#include <QWidget>
-
-#include <vector>
-
-class QStackedWidget;
+#include <QStackedWidget>
 
 namespace brokerscope::gui {
 
-class StartPage : public QWidget {
-    Q_OBJECT
+class CardPictures;
 
+class StartPage : public QStackedWidget {
+    Q_OBJECT
 public:
     /// `library` and `progress` outlive it.
     StartPage(Workspace& workspace, const sim::lesson::Library& library,
-              const sim::lesson::Progress& progress, QWidget* parent = nullptr);
+              sim::lesson::Progress& progress, QWidget* parent);
 
-    /// After a lesson: `progress` is another now.
-    void refresh();
-    enum class Page : int { doors, course, library };
-    Page page() const;
-    void showStartPage();
-    void showCourse();
-    void showLibrary();
-    /// Shows the lessons for a question, which the user can go on typing.
-    void search(const QString& text);
-    /// From the path or the library to the two doors; from there to the open world, if there is
-    /// one.
+    /// Call it when the library or the progress has changed.
+    void refresh() { shown().refresh(); }
+    bool showsLibrary() const { return currentIndex() == 1; }
+    /// With the lessons for a question, if there is one, which the user can go on typing.
+    void showCourse(const QString& question = {});
+    /// `recent` has the names of the files that the user can continue.
+    void showLibrary(std::vector<std::string> recent = {});
+    /// Clears the search, or else returns to the open run.
     void goBack();
-    /// The lesson that the big button starts; null: there is no course.
-    const sim::lesson::Lesson* nextLesson() const;
+    /// Null: there is no course.
+    const sim::lesson::Lesson* nextLesson() const { return ui::next_lesson(library_, progress_); }
 
 Q_SIGNALS:
-    void turned();
-    /// Back to what is open.
-    void worldWanted();
-    void lessonWanted(const QString& lesson);
-    void trackWanted(const QString& track);
-    /// `variant` empty: the story itself. `paused`: it opens at its beginning and waits.
-    void scenarioWanted(const QString& scenario, const QString& variant, bool paused);
+    void progressChanged();
+    /// What only the window can do.
+    void asked(const ui::Action& action);
 
 protected:
-    void keyPressEvent(QKeyEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void rebuild();
-    void restyle();
-    QWidget* makeStartPage();
-    QWidget* makeCourseDoor();
-    QWidget* makeLibraryDoor();
-    QWidget* makeCourse();
-    // course_list.cpp
-    QWidget* makeTracks();
-    QWidget* makeModules();
-    QWidget* makeRows(const std::vector<std::string>& ids);
-    void fillLibrary();
-    void turnTo(Page page);
+    PageView& shown() const { return *static_cast<PageView*>(currentWidget()); }
+    ui::Block withWayBack(ui::Block page) const;
+    void focusSearch();
     bool walk(int key);
 
     Workspace& workspace_;
     const sim::lesson::Library& library_;
-    const sim::lesson::Progress& progress_;
-    QStackedWidget* pages_;
-    LibraryPage* library_page_ = nullptr;
-    bool is_reading_cards_ = false;
-    std::vector<LibraryCard> cards_;  ///< read when the library's door is first opened
+    sim::lesson::Progress& progress_;
+    ui::CoursePage course_;
+    ui::LibraryPage scenarios_;
+    std::vector<std::string> recent_;
+    CardPictures* pictures_;
+    bool has_asked_for_cards_ = false;
 };
 
 }  // namespace brokerscope::gui

@@ -78,12 +78,7 @@ bool LessonPanel::maySayImpossible() const {
     return controller_ && controller_->may_claim_impossible();
 }
 
-void LessonPanel::sayImpossible() {
-    if (!maySayImpossible()) return;
-    controller_->claim_impossible(workspace_.language());
-    note_.explored = 0;
-    refresh();
-}
+void LessonPanel::sayImpossible() { perform({ui::Verb::claim_impossible}); }
 
 sim::scenario::Text LessonPanel::refusal(std::string_view act, std::string_view entity) const {
     const Playback* playback = workspace_.playback();

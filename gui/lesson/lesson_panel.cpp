@@ -1,11 +1,12 @@
 #include "gui/lesson/lesson_panel.h"
 
 #include "gui/engine/save_file.h"
-#include "gui/lesson/glossary_page.h"
+#include "gui/widgets/prompts.h"
 #include "sim/lessons/play/merged_answers.h"
 #include "sim/lessons/play/practice.h"
 #include "sim/lessons/play/progress_file.h"
 #include "sim/lessons/play/steering.h"
+#include "sim/screen/course/glossary_page.h"
 #include "sim/session/library.h"
 
 #include <QDateTime>
@@ -18,13 +19,10 @@
 
 #include <fmt/format.h>
 
-#include <QInputDialog>
 #include <algorithm>
 #include <utility>
 
 namespace brokerscope::gui {
-
-using lesson::Phase;
 
 namespace {
 
@@ -40,49 +38,17 @@ LessonPanel::LessonPanel(Workspace& workspace, QWidget* parent)
         if (auto kept = lesson::Progress::from_json(file.readAll().toStdString()))
             progress_ = std::move(*kept);
 
-    // The view looks up terms only in an open lesson, and by then the library has been read.
-    view_ = new LessonView(workspace_, library_.glossary, this);
+    view_ = new LessonView(workspace_, this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(view_);
-    connect(view_, &LessonView::goOnPressed, this, [this] { goOn(); });
-    connect(view_, &LessonView::backPressed, this, [this] { back(); });
-    connect(view_, &LessonView::hintPressed, this, [this] { hint(); });
-    connect(view_, &LessonView::answered, this, [this](int answer) { chooseAnswer(answer + 1); });
-    connect(view_, &LessonView::submitPressed, this, [this] {
-        if (player_ && giveAnswer()) controller_->update();
-    });
-    connect(view_, &LessonView::settingsChanged, this, [this] {
-        if (controller_) controller_->choose_settings(view_->chosenSettings());
-    });
-    connect(view_, &LessonView::impossiblePressed, this, [this] { sayImpossible(); });
-    connect(view_, &LessonView::stopExploringPressed, this, [this] {
-        if (controller_) controller_->cancel_work();
-        refresh();
-    });
+    connect(view_, &LessonView::asked, this, &LessonPanel::perform);
     connect(&workspace_, &Workspace::progressed, this,
             [this](quint64 job, double part, const QString& text) {
                 if (job != working_) return;
-                note_.explored = part;
-                note_.exploring = text;
+                claim_ = {part, fromQt(text)};
                 refresh();
             });
-    const auto return_home = [this] {
-        if (!player_) return;
-        player_->return_to_lesson();
-        controller_->update();
-    };
-    connect(view_, &LessonView::againPressed, this, return_home);
-    connect(view_, &LessonView::leavePressed, this, [this] {
-        if (player_ && player_->leave_challenge()) controller_->update();
-    });
-    connect(view_, &LessonView::returnPressed, this, return_home);
-    connect(view_, &LessonView::coursePressed, this, &LessonPanel::courseWanted);
-    connect(view_, &LessonView::nextPressed, this, &LessonPanel::beginNext);
-    connect(view_, &LessonView::practisePressed, this, &LessonPanel::practise);
-    connect(view_, &LessonView::termPressed, this,
-            [this](const QString& term) { showGlossary(term); });
-
     connect(&workspace_, &Workspace::opened, this, [this] { watchPlayback(); });
     connect(&workspace_, &Workspace::branchChanged, this, [this] {
         watchPlayback();
@@ -157,29 +123,17 @@ void LessonPanel::saveProgress() {
     progress_failure_shown_ = !saved;
 }
 
-void LessonPanel::chooseTrack(const QString& id) {
-    progress_.track = fromQt(id);
-    saveProgress();
-    Q_EMIT progressChanged();
-}
-
 void LessonPanel::askForStudent(const std::function<void()>& then) {
-    auto* dialog = new QInputDialog(window());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace_.say("Student ID"));
-    dialog->setLabelText(
+    askForText(
+        workspace_, window(), workspace_.say("Student ID"),
         workspace_.say("Your student ID selects your variant of each lab.\nA lab counts only for "
-                       "the ID with which you did it."));
-    dialog->setOkButtonText(workspace_.say("OK"));
-    dialog->setCancelButtonText(workspace_.say("Cancel"));
-    dialog->setTextValue(toQt(progress_.student));
-    connect(dialog, &QInputDialog::textValueSelected, this, [this, then](const QString& id) {
-        progress_.student = fromQt(id.trimmed());
-        saveProgress();
-        Q_EMIT progressChanged();
-        then();
-    });
-    dialog->open();
+                       "the ID with which you did it."),
+        toQt(progress_.student), [this, then](const QString& id) {
+            progress_.student = fromQt(id.trimmed());
+            saveProgress();
+            Q_EMIT progressChanged();
+            then();
+        });
 }
 
 void LessonPanel::noteRevealed() {
@@ -274,16 +228,13 @@ void LessonPanel::practise() {
 }
 
 void LessonPanel::prepare(std::function<Prepared(const JobControl&)> how) {
-    note_ = {.preparing = true};
     resume_ = 0;
-    view_->show(note_);
+    view_->display(ui::step_page(workspace_.speech()("Preparing the lesson…")));
     preparing_ = workspace_.engine().post(std::move(how), [this](Prepared prepared) {
         preparing_ = 0;
-        note_.preparing = false;
         if (prepared) return onPrepared(*prepared);
-        note_.error = toQt(prepared.error());
-        view_->show(note_);
-        Q_EMIT failed(note_.error);
+        view_->display(ui::step_page(prepared.error()));
+        Q_EMIT failed(toQt(prepared.error()));
     });
 }
 
@@ -295,8 +246,6 @@ void LessonPanel::onPrepared(const std::shared_ptr<const lesson::PreparedLesson>
     if (!practising_) player_->recall(progress_.records_of(prepared->lesson));
     last_.clear();
     workspace_.setRevealsAll(false);
-    const lesson::Lesson* next = library().next(prepared->lesson.id, progress_.track);
-    note_.next_title = next == nullptr ? QString() : toQt(next->title.in(workspace_.language()));
     Q_EMIT opened(toQt(prepared->lesson.id));
     controller_->update();
 }
@@ -308,14 +257,14 @@ void LessonPanel::close() {
     preparing_ = 0;
     player_ = nullptr;
     controller_.reset();
-    note_ = {};
-    hands_.clear();
+    input_ = {};
+    votes_.clear();
 
     showChart({});
     if (!was_open) return;
     workspace_.setFocus({});
     workspace_.setRevealsAll(true);
-    if (Playback* playback = workspace_.playback()) playback->clearHorizon();
+    if (Playback* playback = workspace_.playback()) playback->clear_horizon();
     Q_EMIT comparisonChanged();
     Q_EMIT closed();
 }
@@ -334,27 +283,7 @@ std::string LessonPanel::branchName() const {
 
 std::optional<LessonState> LessonPanel::state() const {
     if (!player_) return preparing_ != 0 ? std::optional(LessonState::preparing) : std::nullopt;
-    if (player_->finished()) return LessonState::finished;
-    if (player_->waits()) return LessonState::away;
-    switch (player_->phase()) {
-        case Phase::finished:
-        case Phase::told: return LessonState::told;
-        case Phase::trying:
-            return player_->on_its_way() ? LessonState::judging : LessonState::trying;
-        case Phase::going: {
-            const Playback* playback = workspace_.playback();
-            const bool goes = playback != nullptr && playback->playing();
-            return goes ? LessonState::going : LessonState::halted;
-        }
-        case Phase::asking: break;
-    }
-    switch (player_->lesson().steps[player_->step()].question()->kind) {
-        case lesson::QuestionKind::choice: return LessonState::choice;
-        case lesson::QuestionKind::several: return LessonState::several;
-        case lesson::QuestionKind::number: return LessonState::number;
-        case lesson::QuestionKind::point: return LessonState::point;
-    }
-    return std::nullopt;
+    return ui::state_of(*player_, workspace_.isOpen() && workspace_.playback()->playing());
 }
 
 bool LessonPanel::press(LessonKey key, int digit) {
@@ -363,10 +292,11 @@ bool LessonPanel::press(LessonKey key, int digit) {
     bool done = false;
     switch (meaning(*now, key)) {
         case LessonAct::none: return false;
-        case LessonAct::on: done = player_->go_on(); break;
-        case LessonAct::give: done = giveAnswer(); break;
+        case LessonAct::on: return perform({ui::Verb::next});
+        case LessonAct::give: return giveAnswer();
         case LessonAct::reveal:
-            done = giveAnswer() || (!player_->lesson().lab && player_->pass());
+            if (giveAnswer()) return true;
+            done = !player_->lesson().lab && player_->pass();
             break;
         case LessonAct::solve:
             if (controller_->show_solution()) return true;
@@ -377,106 +307,91 @@ bool LessonPanel::press(LessonKey key, int digit) {
         case LessonAct::answer_up: return view_->walkAnswers(false);
         case LessonAct::answer_down: return view_->walkAnswers(true);
         case LessonAct::answer: return chooseAnswer(digit);
-        case LessonAct::type: numberBox()->setFocus(Qt::TabFocusReason); return true;
-        case LessonAct::next_lesson: beginNext(); return true;
+        case LessonAct::type:
+            if (QWidget* box = numberBox()) box->setFocus(Qt::TabFocusReason);
+            return true;
+        case LessonAct::next_lesson:
+            if (const lesson::Lesson* next = library().next(player_->lesson().id, progress_.track))
+                Q_EMIT nextWanted(toQt(next->id));
+            return true;
     }
     if (done) controller_->update();
     return done;
 }
 
-bool LessonPanel::goOn() {
-    if (!player_) return false;
-    const bool on = player_->go_on() || giveAnswer();
-    if (on) controller_->update();
-    return on;
-}
-
-bool LessonPanel::giveAnswer() {
-    if (const auto number = view_->number()) return player_->number(*number);
-    const std::vector<std::size_t> ticked = view_->ticked();
-    if (!ticked.empty()) return player_->answer(ticked);
-    const auto walked_to = view_->focusedAnswer();
-    return walked_to && !view_->ticks() && player_->answer({*walked_to});
-}
-
-void LessonPanel::beginNext() {
-    if (!player_) return;
-    if (const lesson::Lesson* next = library().next(player_->lesson().id, progress_.track))
-        Q_EMIT nextWanted(toQt(next->id));
-}
-
-QWidget* LessonPanel::numberBox() const { return player_ ? view_->numberBox() : nullptr; }
-
-bool LessonPanel::back() {
-    if (!player_ || !player_->back()) return false;
-    controller_->update();
+bool LessonPanel::perform(const ui::Action& action) {
+    switch (action.verb) {
+        case ui::Verb::open_glossary: showGlossary(toQt(action.value)); return true;
+        case ui::Verb::open_course: Q_EMIT courseWanted(); return true;
+        case ui::Verb::open_lesson: Q_EMIT nextWanted(toQt(action.value)); return true;
+        case ui::Verb::practice: practise(); return true;
+        default: break;
+    }
+    if (!controller_ || !input_.perform(action, *controller_, workspace_.language())) return false;
+    on_lesson_changed();
     return true;
 }
+
+bool LessonPanel::goOn() { return perform({ui::Verb::next}) || giveAnswer(); }
+
+/// What was typed or ticked, or else the single choice that the arrow keys have led to.
+bool LessonPanel::giveAnswer() {
+    if (perform({ui::Verb::submit})) return true;
+    const auto walked_to = view_->focusedAnswer();
+    return walked_to && state() == LessonState::choice &&
+           chooseAnswer(static_cast<int>(*walked_to) + 1);
+}
+
+QWidget* LessonPanel::numberBox() const { return view_->widgetOf(QStringLiteral("number")); }
+
+bool LessonPanel::back() { return perform({ui::Verb::back}); }
 
 bool LessonPanel::chooseAnswer(int number) {
-    if (!player_ || player_->phase() != Phase::asking || number < 1) return false;
-    const auto answer = static_cast<std::size_t>(number - 1);
-    const lesson::Question* question = player_->lesson().steps[player_->step()].question();
-    if (question == nullptr || answer >= question->answers.size()) return false;
-    if (question->kind == lesson::QuestionKind::several) {
-        view_->toggle(answer);
-        return true;
-    }
-    if (!player_->answer({answer})) return false;
-    controller_->update();
-    return true;
-}
-
-bool LessonPanel::asksToPoint() const {
-    if (!player_ || player_->phase() != Phase::asking) return false;
-    const lesson::Question* question = player_->lesson().steps[player_->step()].question();
-    return question != nullptr && question->kind == lesson::QuestionKind::point;
+    return number >= 1 && perform({ui::Verb::answer, std::to_string(number - 1)});
 }
 
 bool LessonPanel::offerPoint(const QString& entity) {
     return controller_ && controller_->press(fromQt(entity));
 }
 
-void LessonPanel::hint() {
-    if (!player_ || !player_->hint()) return;
-    if (!practising_) progress_.note(*player_);
+void LessonPanel::hint() { perform({ui::Verb::hint}); }
+
+void LessonPanel::showGlossary(const QString& term) {
+    glossary_filter_.clear();
+    glossary_term_ = fromQt(term);
+    if (glossary_) glossary_->window()->close();
+    glossary_ = showInDialog(
+        workspace_, window(), QStringLiteral("glossary"), {560, 640},
+        [this] {
+            return ui::glossary_page(library().glossary, glossary_filter_, glossary_term_,
+                                     workspace_.speech());
+        },
+        [this](const ui::Action& action) { glossary_filter_ = action.value; });
+    glossary_->findChild<QLineEdit*>()->setFocus();
+}
+
+void LessonPanel::countVotes(std::size_t answer, int votes) {
+    if (!player_) return;
+    std::vector<int>& counted = votes_[player_->step()];
+    if (counted.size() <= answer) counted.resize(answer + 1);
+    counted[answer] = votes;
     refresh();
 }
 
-void LessonPanel::showGlossary(const QString& term) {
-    if (glossary_page_ == nullptr)
-        glossary_page_ = new GlossaryPage(workspace_, library().glossary, window());
-    glossary_page_->showTerm(term);
-}
-
-std::vector<int> LessonPanel::hands(std::size_t step) const {
-    const auto counted = hands_.find(step);
-    return counted == hands_.end() ? std::vector<int>() : counted->second;
-}
-
-void LessonPanel::countHands(std::size_t step, std::size_t answer, int hands) {
-    std::vector<int>& counted = hands_[step];
-    if (counted.size() <= answer) counted.resize(answer + 1);
-    counted[answer] = hands;
-    if (player_ && player_->step() == step && player_->phase() == Phase::told) refresh();
-}
-
 void LessonPanel::refresh() {
-    if (!player_) {
-        if (note_.preparing || !note_.error.isEmpty()) view_->show(note_);
-        return;
-    }
+    const Playback* playback = workspace_.playback();
+    if (!player_ || playback == nullptr) return;
     const lesson::Screen screen =
         lesson::screen_of(*player_, library().glossary, workspace_.language());
-    if (const lesson::Lesson* next = library().next(player_->lesson().id, progress_.track))
-        note_.next_title = toQt(next->title.in(workspace_.language()));
-    note_.hands = hands(player_->step());
-    note_.practising = practising_;
-    if (!controller_->is_testing_claim()) {
-        note_.explored = -1;
-        note_.exploring.clear();
-    }
-    view_->show(screen, note_);
+    input_.follow(*player_);
+    if (!controller_->is_testing_claim()) claim_ = {};
+    view_->display(ui::step_page(
+        screen, {playback->recording(), playback->view()}, library().glossary, input_,
+        {.is_practice = practising_,
+         .next = library().next(player_->lesson().id, progress_.track),
+         .votes = votes_[player_->step()],
+         .claim = controller_->is_testing_claim() ? std::optional(claim_) : std::nullopt},
+        workspace_.speech()));
     Q_EMIT stagingChanged(screen.staging);
     showChart(screen.chart);
     workspace_.setFocus({screen.focus.begin(), screen.focus.end()},

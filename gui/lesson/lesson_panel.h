@@ -6,15 +6,18 @@
 // shows the second stage of a comparison.
 
 #include "gui/engine/workspace.h"
-#include "gui/lesson/lesson_keys.h"
 #include "gui/lesson/lesson_view.h"
 #include "sim/lessons/model/load.h"
 #include "sim/lessons/play/controller.h"
 #include "sim/lessons/play/player.h"
 #include "sim/lessons/play/progress.h"
+#include "sim/screen/lesson/lesson_keys.h"
+#include "sim/screen/lesson/step_page.h"
+#include "sim/screen/lesson/teacher_page.h"
 
 #include <QWidget>
 
+#include <QPointer>
 #include <cstdint>
 #include <expected>
 #include <functional>
@@ -27,8 +30,9 @@
 namespace brokerscope::gui {
 
 namespace lesson = sim::lesson;
-
-class GlossaryPage;
+using ui::LessonAct;
+using ui::LessonKey;
+using ui::LessonState;
 
 class LessonPanel : public QWidget, private lesson::LessonHost {
     Q_OBJECT
@@ -42,7 +46,9 @@ public:
     /// Somebody's own lessons before the library's: a folder, a course file, a lesson; empty: none.
     void useOwn(const QString& path);
     const QString& own() const { return own_; }
-    const lesson::Progress& progress() const { return progress_; }
+    /// Call `saveProgress` after changing it.
+    lesson::Progress& progress() { return progress_; }
+    void saveProgress();
     /// Adds the answers of an answer file, and returns a sentence about it for the student. Nothing
     /// if `text` is no answer file.
     std::optional<QString> addSavedAnswers(const std::string& text);
@@ -54,7 +60,6 @@ public:
     QString startAfresh();
     /// Like `open`, at the step that the student has reached.
     void resume(const std::string& id);
-    void chooseTrack(const QString& id);
     /// Calls `then` unless the student cancels.
     void askForStudent(const std::function<void()>& then);
 
@@ -64,7 +69,6 @@ public:
     /// The finished lesson once more with another seed, and another one each time: practice, of
     /// which nothing is written down.
     void practise();
-    bool practising() const { return practising_; }
     /// Its file was changed: prepares it anew and stands at the same step.
     void readAgain();
     /// Leaves the lesson. The run stays open, everything may be seen.
@@ -87,16 +91,16 @@ public:
     bool chooseAnswer(int number);
     /// A click on an entity of a canvas while the lesson asks to point at one.
     bool offerPoint(const QString& entity);
-    bool asksToPoint() const;
+    bool asksToPoint() const { return state() == LessonState::point; }
     void hint();
     /// Every way to act is tried, as a proof.
     void sayImpossible();
     bool maySayImpossible() const;
     /// The glossary's page, with this term on top; empty: from the beginning.
     void showGlossary(const QString& term = {});
-    /// Hands that the class raised for each answer of a step's question; empty: nobody counted.
-    std::vector<int> hands(std::size_t step) const;
-    void countHands(std::size_t step, std::size_t answer, int hands);
+    const ui::Votes& votes() const { return votes_; }
+    /// For an answer of the present step.
+    void countVotes(std::size_t answer, int votes);
     /// Ends the secrecy: verdicts and ends may be seen, the horizon is lifted.
     void showEverything();
 
@@ -152,9 +156,7 @@ private:
     void onMoved();
     bool giveAnswer();
 
-    void beginNext();
-
-    void saveProgress();
+    bool perform(const ui::Action& action);
 
     sim::Playhead* playhead() override { return workspace_.playback(); }
     void show_run(const Run& run, bool forgets) override;
@@ -172,10 +174,12 @@ private:
     std::unique_ptr<lesson::LessonController> controller_;
     lesson::LessonPlayer* player_ = nullptr;  ///< the controller's
     LessonView* view_ = nullptr;
-    GlossaryPage* glossary_page_ = nullptr;
-    LessonNote note_;
+    QPointer<PageView> glossary_;
+    std::string glossary_filter_, glossary_term_;
+    ui::LessonInput input_;
+    std::pair<double, std::string> claim_;  ///< how far "It cannot be done" has been tested
     sim::scene::FigureChart chart_;
-    std::map<std::size_t, std::vector<int>> hands_;  ///< by step
+    ui::Votes votes_;
     QString own_;
     std::string name_;  ///< as it was opened
     bool practising_ = false;

@@ -1,30 +1,18 @@
 #pragma once
-// The teacher's own window beside a lesson: what is asked now and what is right, what comes next,
-// the notes of the lesson, and a count of hands for each answer. It follows the lesson from the
-// first step on, and stands on another screen than the class's where there is one.
+// The teacher's own window next to a lesson. It stands on another screen than the class's, where
+// there is one.
 
-#include "gui/engine/workspace.h"
+#include "gui/page/page_view.h"
 #include "sim/lessons/publish/page.h"
 
-#include <QWidget>
-
-#include <map>
 #include <optional>
-#include <string>
-#include <vector>
-
-class QFormLayout;
-class QLabel;
-class QSpinBox;
-class QTextBrowser;
 
 namespace brokerscope::gui {
 
 class LessonPanel;
 
-class TeacherWindow : public QWidget {
+class TeacherWindow : public PageView {
     Q_OBJECT
-
 public:
     /// `lesson` outlives it. Not shown yet.
     TeacherWindow(Workspace& workspace, LessonPanel& lesson);
@@ -40,21 +28,12 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
-    void refresh();
-    void askForHands(const sim::lesson::PageStep* step, std::size_t number);
-    QString told(const sim::lesson::PageStep& step) const;
-    QString countedHands() const;
+    ui::Block describe() override;
+    void perform(const ui::Action& action) override;
 
-    Workspace& workspace_;
     LessonPanel& lesson_;
-    std::optional<sim::lesson::LessonPage> page_;  ///< of the lesson, in `language_`
-    const void* prepared_ = nullptr;               ///< of which lesson
-    std::string language_;
-    std::size_t asked_ = SIZE_MAX;  ///< the step whose hands can be counted
-    QLabel* hands_title_;
-    QWidget* hands_;
-    QFormLayout* hands_rows_;
-    QTextBrowser* text_;
+    std::optional<sim::lesson::LessonPage> page_;
+    std::pair<const void*, std::string> made_for_;  // the prepared lesson, and the language
 };
 
 }  // namespace brokerscope::gui

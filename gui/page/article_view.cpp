@@ -1,6 +1,7 @@
 #include "gui/page/article_view.h"
 
 #include "core/base/assert.h"
+#include "gui/page/page_style.h"
 #include "gui/widgets/style.h"
 
 #include <algorithm>
@@ -8,26 +9,6 @@
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-QString styledText(std::string_view text, ui::Tone tone, const sim::scene::Theme& theme) {
-    QString escaped = toQt(text).toHtmlEscaped();
-    switch (tone) {
-        case ui::Tone::heading:
-            return u"<b style='font-size:%1px'>%2</b>"_s.arg(QString::number(qRound(theme.text)),
-                                                             escaped);
-        case ui::Tone::title: return u"<b>%1</b>"_s.arg(escaped);
-        case ui::Tone::code: return u"<code>%1</code>"_s.arg(escaped);
-        case ui::Tone::good:
-        case ui::Tone::harm:
-            return u"<b style='color:%1'>%2</b>"_s.arg(
-                colourOf(tone == ui::Tone::good ? theme.good : theme.violation).name(), escaped);
-        default: return escaped;
-    }
-}
-
-}  // namespace
 
 ArticleView::ArticleView(const std::function<void(const ui::Action&)>& ask, QWidget* parent)
     : QTextBrowser(parent) {

@@ -2,19 +2,59 @@
 
 #include "gui/engine/literal_text.h"
 #include "gui/widgets/style.h"
-#include "gui/widgets/tables.h"
 
 #include <QEvent>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QTextDocument>
 
+#include <QAction>
+#include <QApplication>
+#include <QClipboard>
 #include <algorithm>
 #include <utility>
 
 namespace brokerscope::gui {
 
 using TableStyle = ui::Table::Style;
+
+namespace {
+
+/// The selected rows, with tabs between their cells.
+QString copiedRows(const QTableView& table) {
+    QStringList lines;
+    const QModelIndexList rows = table.selectionModel()->selectedRows();
+    for (const QModelIndex& row : rows) {
+        QStringList cells;
+        for (int column = 0; column < table.model()->columnCount(); ++column)
+            cells.append(row.siblingAtColumn(column).data().toString());
+        lines.append(cells.join(QLatin1Char('\t')));
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+void prepareTable(QTableView& table) {
+    table.setShowGrid(false);
+    table.setSelectionBehavior(QAbstractItemView::SelectRows);
+    table.setSelectionMode(QAbstractItemView::ExtendedSelection);
+    table.setEditTriggers(QAbstractItemView::NoEditTriggers);
+    table.setWordWrap(false);
+    table.setTabKeyNavigation(false);
+    table.verticalHeader()->hide();
+    table.verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    table.verticalHeader()->setMinimumSectionSize(2 * grid);
+    table.horizontalHeader()->setStretchLastSection(true);
+    table.horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    table.horizontalHeader()->setHighlightSections(false);
+    auto* copy = new QAction(&table);
+    copy->setShortcut(QKeySequence::Copy);
+    copy->setShortcutContext(Qt::WidgetShortcut);
+    QObject::connect(copy, &QAction::triggered, &table,
+                     [&table] { QApplication::clipboard()->setText(copiedRows(table)); });
+    table.addAction(copy);
+}
+
+}  // namespace
 
 class TableView::Model : public QAbstractTableModel {
 public:
@@ -86,7 +126,7 @@ private:
 TableView::TableView(TableStyle look, std::function<void(const ui::Action&)> ask, QWidget* parent)
     : QTableView(parent), ask_(std::move(ask)), model_(new Model(this)) {
     setModel(model_);
-    prepareTable(*this, {});
+    prepareTable(*this);
     setWordWrap(look == TableStyle::history);
     setProperty("wraps", wordWrap());
     if (look == TableStyle::matrix) {
@@ -169,10 +209,15 @@ void TableView::showEnd() {
 }
 
 void TableView::fit() {
-    QList<QString> widest;
-    for (const ui::Table::Column& column : table().columns)
-        if (!column.widest.empty()) widest << toQt(column.widest);
-    fitTable(*this, widest);
+    ensurePolished();
+    const auto width_of = [&](std::string_view text) {
+        return fontMetrics().horizontalAdvance(toQt(text));
+    };
+    verticalHeader()->setDefaultSectionSize(fontMetrics().height() + grid);
+    for (int i = 0; const ui::Table::Column& column : table().columns)
+        if (!column.widest.empty())
+            setColumnWidth(i++,
+                           std::max(width_of(column.widest), width_of(column.title)) + (3 * grid));
     if (wordWrap()) resizeRowsToContents();
 }
 

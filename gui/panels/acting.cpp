@@ -3,14 +3,14 @@
 #include "gui/engine/literal_text.h"
 #include "gui/engine/save_file.h"
 #include "gui/panels/drag_bin.h"
+#include "gui/widgets/format.h"
 #include "gui/widgets/plain_label.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
 #include <QLineF>
-#include <QMenu>
 #include <QVBoxLayout>
 #include <QWidgetAction>
 
@@ -25,10 +25,6 @@ using sim::ActChoice;
 namespace {
 
 constexpr double drag_least = 3 * grid;
-
-QString seconds(core::Instant time) {
-    return QString::number(static_cast<double>(time.ns) / 1e9, 'f', 3) + QStringLiteral(" s");
-}
 
 const ActChoice* choiceOf(const Act& act, const std::string& id) {
     if (id.empty()) return &act.choices.front();
@@ -98,11 +94,20 @@ std::vector<Act> Acting::actsOn(std::string_view entity) const {
     return workspace_.isOpen() ? aim().acts(entity) : std::vector<Act>{};
 }
 
-void Acting::use(const Act& act) {
-    if (act.legal())
-        perform(act, act.choices.front());
-    else
-        Q_EMIT told(say(act.why_not), {});
+bool Acting::allows(const Act& act) {
+    if (!act.legal()) Q_EMIT told(say(act.why_not), {});
+    return act.legal();
+}
+
+bool Acting::use(const Act& act) {
+    if (allows(act)) perform(act, act.choices.front());
+    return act.legal();
+}
+
+std::optional<Act> Acting::allowed(const std::string& entity, std::string_view id) {
+    const std::vector<Act> acts = actsOn(entity);
+    const auto found = std::ranges::find(acts, id, &Act::id);
+    return found != acts.end() && allows(*found) ? std::optional(*found) : std::nullopt;
 }
 
 void Acting::perform(const Act& act, const ActChoice& choice) {
@@ -139,29 +144,20 @@ void Acting::onActed(int branch) {
         if (workspace_.playback()->time() < at) workspace_.playback()->seek(at);
     }
     const QString from = workspace_.say("The branch “{}” starts at {}. Press Ctrl+Z to undo.",
-                                        toQt(made.name), seconds(made.from));
+                                        toQt(made.name), timeText(made.from));
     Q_EMIT told(what, from);
 }
 
 bool Acting::act(const std::string& entity, const std::string& id, const std::string& choice) {
-    const std::vector<Act> acts = actsOn(entity);
-    const auto at = std::ranges::find(acts, id, &Act::id);
-    if (at == acts.end()) return false;
-    const ActChoice* way = choiceOf(*at, choice);
-    if (way == nullptr) return false;
-    if (!at->legal()) {
-        Q_EMIT told(say(at->why_not), {});
-        return false;
-    }
-    perform(*at, *way);
-    return true;
+    const std::optional<Act> found = allowed(entity, id);
+    const ActChoice* way = found ? choiceOf(*found, choice) : nullptr;
+    if (way != nullptr) perform(*found, *way);
+    return way != nullptr;
 }
-
-std::string Acting::whoActs(const std::string& entity) const { return aim().target(entity); }
 
 bool Acting::actByKey(char key) {
     if (!workspace_.isOpen()) return false;
-    const std::string entity = whoActs(workspace_.selected());
+    const std::string entity = aim().target(workspace_.selected());
     const std::vector<Act> acts = actsOn(entity);
     const Act* act = sim::act_for_key(acts, key);
     if (act == nullptr || (entity.empty() && !act->legal())) {
@@ -172,12 +168,7 @@ bool Acting::actByKey(char key) {
             {});
         return false;
     }
-    if (!act->legal()) {
-        Q_EMIT told(say(act->why_not), {});
-        return false;
-    }
-    perform(*act, act->choices.front());
-    return true;
+    return use(*act);
 }
 
 QString Acting::nameOf(const std::string& entity) const {
@@ -260,9 +251,7 @@ void Acting::addToMenu(QMenu& menu, const std::string& entity, const Act& act) {
 QMenu* Acting::makeMenu(const std::string& entity) {
     const std::vector<Act> acts = actsOn(entity);
     if (acts.empty()) return nullptr;
-    auto* menu = new QMenu(&window_);
-    menu->setObjectName(QStringLiteral("acts"));
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu* menu = makePopup(&window_, QStringLiteral("acts"));
     menu->setToolTipsVisible(true);
     if (!entity.empty()) {
         auto* head = new QWidgetAction(menu);
@@ -306,7 +295,7 @@ QMenu* Acting::makeMenu(const std::string& entity) {
 void Acting::showMenu(const QString& clicked, QPoint global) {
     if (!workspace_.isOpen()) return;
     workspace_.playback()->pause();
-    const std::string entity = whoActs(fromQt(clicked));
+    const std::string entity = aim().target(fromQt(clicked));
     if (!entity.empty()) workspace_.select(entity);
     if (QMenu* menu = makeMenu(entity)) menu->popup(global);
 }
@@ -328,14 +317,7 @@ void Acting::startDrag(Canvas& canvas, const QString& entity, QPointF from) {
     endDrag();
     if (!workspace_.isOpen() || !entity.startsWith(QStringLiteral("message:"))) return;
     workspace_.playback()->pause();
-    const std::vector<Act> acts = actsOn(fromQt(entity));
-    const auto lose = std::ranges::find(acts, "lose", &Act::id);
-    if (lose == acts.end()) return;
-    if (!lose->legal()) {
-        Q_EMIT told(say(lose->why_not), {});
-        return;
-    }
-    dragging_on_ = &canvas;
+    if (!allowed(fromQt(entity), "lose")) return;
     dragged_ = fromQt(entity);
     drag_from_ = from;
     line_ = std::hypot(canvas.width(), canvas.height()) / 2;
@@ -382,14 +364,8 @@ void Acting::drop(QPointF place) {
         act(message, "lose");
         return;
     }
-    if (later.ns == 0) return;
-    std::vector<Act> acts = actsOn(message);
-    const auto delay = std::ranges::find(acts, "delay", &Act::id);
-    if (delay == acts.end()) return;
-    if (!delay->legal()) {
-        Q_EMIT told(say(delay->why_not), {});
-        return;
-    }
+    const std::optional<Act> delay = later.ns > 0 ? allowed(message, "delay") : std::nullopt;
+    if (!delay) return;
     const std::string text = scenario::to_string(later);
     ActChoice choice{.id = "drag",
                      .action = sim::delay_message(std::stoll(message.substr(8)), later)};
@@ -400,17 +376,14 @@ void Acting::drop(QPointF place) {
 void Acting::endDrag() {
     if (bin_ != nullptr) bin_->deleteLater();
     bin_ = nullptr;
-    dragging_on_ = nullptr;
     dragged_.clear();
 }
 
 bool Acting::save(const QString& file) {
     if (!workspace_.isOpen()) return false;
     const std::optional<SaveResult> as_text = saver_ ? saver_(file) : std::nullopt;
-    const SaveResult saved =
-        as_text ? *as_text : saveRun(workspace_.recording(), file, workspace_.language());
-    Q_EMIT told(saved ? workspace_.say("Saved: {}", file) : saved.error(), {});
-    return saved.has_value();
+    return workspace_.tellSaved(
+        file, as_text ? *as_text : saveRun(workspace_.recording(), file, workspace_.language()));
 }
 
 void Acting::askWhereToSave() {
@@ -418,17 +391,9 @@ void Acting::askWhereToSave() {
     const QString suffix = was_served ? QStringLiteral("trace") : QStringLiteral("yaml");
     const QString name =
         toQt(workspace_.branches().front().name) + QStringLiteral("-yours.") + suffix;
-    auto* dialog = new QFileDialog(
-        &window_, workspace_.say("Save run"), {},
-        was_served ? workspace_.say("Recordings (*.trace)") : workspace_.say("Scenarios (*.yaml)"));
-    dialog->setObjectName(QStringLiteral("saveScenarioAs"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(suffix);
     const QString own = own_file_ ? own_file_() : QString();
-    dialog->selectFile(own.isEmpty() ? name : own);
-    connect(dialog, &QFileDialog::fileSelected, this, &Acting::save);
-    dialog->open();
+    gui::askWhereToSave(&window_, workspace_.say("Save run"), own.isEmpty() ? name : own, suffix,
+                        [this](const QString& file) { save(file); });
 }
 
 }  // namespace brokerscope::gui

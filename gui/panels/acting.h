@@ -56,7 +56,7 @@ public:
     /// Pre: a run is open.
     sim::Aim aim() const;
     /// Its first choice. If it is refused, the reason is told.
-    void use(const sim::Act& act);
+    bool use(const sim::Act& act);
     /// The act of a key on the selection.
     bool actByKey(char key);
     /// The menu of a thing, not shown; it deletes itself when closed. Null: nothing can be done.
@@ -87,7 +87,9 @@ private:
     void addToMenu(QMenu& menu, const std::string& entity, const sim::Act& act);
     QString say(const scenario::Text& text) const;
     QString nameOf(const std::string& entity) const;
-    std::string whoActs(const std::string& entity) const;
+    /// Both tell the user why not.
+    bool allows(const sim::Act& act);
+    std::optional<sim::Act> allowed(const std::string& entity, std::string_view id);
 
     void startDrag(Canvas& canvas, const QString& entity, QPointF from);
     void drag(QPointF place);
@@ -105,7 +107,6 @@ private:
     std::function<std::string()> branch_name_;
     QString doing_;  ///< what was done, until its branch is there
     DragBin* bin_ = nullptr;
-    Canvas* dragging_on_ = nullptr;
     std::string dragged_;
     QPointF drag_from_;
     double line_ = 0;  ///< length of its way in the picture

@@ -1,16 +1,17 @@
 #include "gui/panels/comparison.h"
 
-#include "gui/engine/text.h"
-#include "sim/picture/scene/parting.h"
+#include "gui/widgets/style.h"
 #include "sim/screen/actions/other_variant.h"
 
+#include <QHeaderView>
+#include <QTableView>
 #include <algorithm>
 #include <utility>
 
 namespace brokerscope::gui {
 
-Comparison::Comparison(Workspace& workspace, QObject* parent)
-    : QObject(parent), workspace_(workspace) {
+Comparison::Comparison(Workspace& workspace, QWidget* parent) : PageView(workspace, parent) {
+    refreshOn({&Workspace::moved});
     for (const auto signal : {&Workspace::opened, &Workspace::closed})
         connect(&workspace_, signal, this, &Comparison::stop);
     connect(&workspace_, &Workspace::branchChanged, this, [this] {
@@ -71,26 +72,15 @@ void Comparison::stop() {
 }
 
 void Comparison::use(RecordingPtr second, QString title) {
-    camera_.reset();
-    compared_.reset();
-    second_ = std::move(second);
+    second_.reset();
+    if (second) second_.emplace(std::move(second));
     second_title_ = std::move(title);
-    if (second_)
-        camera_ = std::make_unique<sim::scene::Camera>(second_->scenario(), second_->store(),
-                                                       second_->index(), second_->flights(),
-                                                       second_->harms());
     Q_EMIT changed();
+    refresh();
 }
 
-QString Comparison::titleOf(const sim::Recording& recording) const {
-    const scenario::Scenario& scenario = recording.scenario();
-    if (scenario.variant.empty()) return workspace_.say("Base scenario");
-    for (const scenario::VariantInfo& variant : scenario.variants)
-        if (variant.name == scenario.variant) {
-            const std::string& title = variant.title.in(workspace_.language());
-            return toQt(title.empty() ? variant.name : title);
-        }
-    return toQt(scenario.variant);
+QString Comparison::titleOf(const sim::Recording& run) const {
+    return toQt(ui::variant_title(run.scenario(), run.scenario().variant, workspace_.speech()));
 }
 
 QString Comparison::firstTitle() const {
@@ -101,46 +91,36 @@ QString Comparison::firstTitle() const {
 }
 
 QString Comparison::secondTitle() const {
-    return second_title_.isEmpty() && second_ ? titleOf(*second_) : second_title_;
+    return second_title_.isEmpty() && second_ ? titleOf(*second()) : second_title_;
 }
 
 Position Comparison::position() {
     const Playback& first = *workspace_.playback();
-    const bool has_ended = first.atEnd() && !first.horizon() && !workspace_.actsElsewhere();
-    const core::Instant time = has_ended ? second_->end() : std::min(first.time(), second_->end());
-    sim::TraceReader& reader = camera_->reader();
-    const std::size_t behind = reader.lower_bound(time + core::nanoseconds(1));
-    return {behind == 0 ? trace::no_event : reader.at(behind - 1).id, time};
+    const bool has_ended = first.at_end() && !first.horizon() && !workspace_.actsElsewhere();
+    return second_ ? second_->position(first, has_ended) : Position{};
 }
 
-std::vector<sim::RecordDifference> Comparison::differences() {
-    if (!comparing() || !workspace_.isOpen()) return {};
-    const auto listed = [](const sim::Recording& run) {
-        return sim::RunRecords{run.records(), run.report().account, run.names()};
-    };
-    // Before the first event, `no_event` would mean the end. At the end, it should.
-    const auto moment = [](const sim::Recording& run, Position at) {
-        return at.time >= run.end()          ? trace::no_event
-               : at.event == trace::no_event ? trace::EventId{0}
-                                             : at.event;
-    };
-    const sim::Recording& first = workspace_.recording();
-    return sim::differences_between(listed(first), moment(first, workspace_.playback()->position()),
-                                    listed(*second_), moment(*second_, position()),
-                                    workspace_.language());
+ui::Block Comparison::describe() {
+    if (!second_) return {};
+    // Queued, because the widgets follow the description.
+    QMetaObject::invokeMethod(this, &Comparison::described, Qt::QueuedConnection);
+    return second_->page(*workspace_.playback(), position(),
+                         {fromQt(firstTitle()), fromQt(secondTitle())}, workspace_.revealsAll(),
+                         workspace_.speech());
 }
 
-std::optional<core::Instant> Comparison::firstDifference() {
-    if (!comparing() || !workspace_.isOpen()) return std::nullopt;
-    if (compared_ != workspace_.sharedRecording()) {
-        compared_ = workspace_.sharedRecording();
-        sim::TraceReader first(compared_->store());
-        sim::TraceReader second(second_->store());
-        parting_ = sim::scene::parting_of(first, second);
-    }
-    if (parting_ && *parting_ > workspace_.playback()->furthest() && !workspace_.revealsAll())
-        return std::nullopt;
-    return parting_;
+void Comparison::perform(const ui::Action& action) {
+    if (action.verb != ui::Verb::go_to_step) return PageView::perform(action);
+    workspace_.playback()->seek(core::Instant{static_cast<std::int64_t>(action.number())});
+}
+
+int Comparison::neededHeight() const {
+    constexpr int rows_max = 4;
+    const auto* table = findChild<QTableView*>();
+    const int line = fontMetrics().height() + grid;
+    if (table == nullptr) return line + (2 * grid);
+    return table->horizontalHeader()->sizeHint().height() + (3 * grid) +
+           (std::min(table->model()->rowCount(), rows_max) * table->rowHeight(0));
 }
 
 }  // namespace brokerscope::gui

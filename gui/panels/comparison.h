@@ -1,26 +1,15 @@
 #pragma once
-// A second run beside the open one, on one clock: where they first part, and whose fate differs.
-//
-// Both are read only up to the cursor, so that a comparison tells nothing that is still to come.
+// Makes the second run of a comparison, and lists how it differs from the open one.
 
-#include "gui/engine/workspace.h"
-#include "sim/picture/scene/camera.h"
-#include "sim/tell/report/record_list_text.h"
-
-#include <QObject>
-
-#include <functional>
-#include <memory>
-#include <optional>
-#include <string>
-#include <vector>
+#include "gui/page/page_view.h"
+#include "sim/screen/results/differences_page.h"
 
 namespace brokerscope::gui {
 
-class Comparison : public QObject {
+class Comparison : public PageView {
     Q_OBJECT
 public:
-    explicit Comparison(Workspace& workspace, QObject* parent = nullptr);
+    Comparison(Workspace& workspace, QWidget* parent);
 
     /// With another variant (empty: the story itself) of the scenario that is called so, or with
     /// another branch.
@@ -30,37 +19,33 @@ public:
     void withRun(const RecordingPtr& second, const QString& title);
     void stop();
 
-    bool comparing() const { return second_ != nullptr; }
-    RecordingPtr second() const { return second_; }
+    bool comparing() const { return second_.has_value(); }
+    RecordingPtr second() const { return second_ ? second_->second() : nullptr; }
     QString firstTitle() const;
     QString secondTitle() const;
-    /// Where the second run stands: at the time of the first, and at its own end when the first has
-    /// ended.
+    /// Where the second run stands. Pre: there is one.
     Position position();
-    /// Records whose fate differs now.
-    std::vector<sim::RecordDifference> differences();
-    /// The instant of the first notable event that only one of them has; only if it is past.
-    std::optional<core::Instant> firstDifference();
+    /// The height that shows its rows, or the first few of many.
+    int neededHeight() const;
 
 Q_SIGNALS:
     /// Another second run, or none.
     void changed();
+    void described();
 
 private:
     /// Makes the second run from the first; called on the worker.
     using Recipe = std::function<RecordingPtr(const sim::Recording&, const JobControl&)>;
     void make(const Recipe& recipe, const QString& title, const QString& complaint);
     void use(RecordingPtr second, QString title);
-    QString titleOf(const sim::Recording& recording) const;
+    QString titleOf(const sim::Recording& run) const;
+    ui::Block describe() override;
+    void perform(const ui::Action& action) override;
 
-    Workspace& workspace_;
     /// Makes the second run again after an action in the first; null for a branch.
     std::function<void()> again_;
-    RecordingPtr second_;
+    std::optional<ui::RunComparison> second_;
     QString second_title_;  ///< empty: that of its variant
-    std::unique_ptr<sim::scene::Camera> camera_;
-    RecordingPtr compared_;  ///< the first run that parting_ is about
-    std::optional<core::Instant> parting_;
 };
 
 }  // namespace brokerscope::gui

@@ -1,20 +1,19 @@
 #include "gui/panels/dialogs.h"
 
 #include "gui/engine/text.h"
+#include "gui/page/page_view.h"
+#include "gui/widgets/card_button.h"
 #include "gui/widgets/plain_label.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 #include "sim/picture/scene/partition_nodes.h"
+#include "sim/screen/course/help_page.h"
 
 #include <QAbstractItemView>
 #include <QCompleter>
-#include <QEvent>
 #include <QKeyEvent>
-#include <QLabel>
-#include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
-#include <QTextBrowser>
-#include <QVBoxLayout>
 
 namespace brokerscope::gui {
 
@@ -29,159 +28,59 @@ QString keysOf(const Command& command) {
     return keys.join(u"  "_s);
 }
 
-QVBoxLayout* rowsOf(QDialog& dialog, const QString& name) {
-    dialog.setObjectName(name);
-    dialog.setAttribute(Qt::WA_DeleteOnClose);
-    auto* rows = new QVBoxLayout(&dialog);
-    rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
-    rows->setSpacing(grid);
-    return rows;
-}
+/// A list that follows what is typed above it. The arrow keys and Enter choose from it.
+class PickDialog : public QDialog {
+public:
+    PickDialog(QWidget* parent, const QString& name, const QString& title, const QString& hint)
+        : QDialog(parent) {
+        QFormLayout* rows = makeForm(*this, name, title);
+        text->setPlaceholderText(hint);
+        text->setAccessibleName(hint);
+        list->setAccessibleName(title);
+        list->setFocusPolicy(Qt::NoFocus);
+        list->setWordWrap(true);
+        list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        summary->hide();
+        for (QWidget* part : std::initializer_list<QWidget*>{text, summary, list})
+            rows->addRow(part);
+        resize(72 * grid, 48 * grid);
+        connect(text, &QLineEdit::returnPressed, this, &PickDialog::choose);
+        connect(list, &QListWidget::itemClicked, this, &PickDialog::choose);
+    }
 
-struct SignRow {
-    Translatable sign;
-    Translatable meaning;
+    void clear() {
+        list->clear();
+        deeds_.clear();
+        chooses_first_ = false;
+    }
+    void add(const QString& line, std::function<void()> deed) {
+        list->addItem(line);
+        deeds_.push_back(std::move(deed));
+        list->setCurrentRow(0);
+        if (std::exchange(chooses_first_, false)) choose();
+    }
+
+    QLineEdit* text = new QLineEdit(this);
+    QLabel* summary = wrapped({}, u"quiet"_s, this);
+    QListWidget* list = new QListWidget(this);
+    JobId job = 0;
+
+private:
+    void keyPressEvent(QKeyEvent* event) override {
+        const int step = event->key() == Qt::Key_Down ? 1 : event->key() == Qt::Key_Up ? -1 : 0;
+        if (step == 0 || deeds_.empty()) return QDialog::keyPressEvent(event);
+        list->setCurrentRow(std::clamp(list->currentRow() + step, 0, list->count() - 1));
+    }
+    void choose() {
+        chooses_first_ = deeds_.empty();  // Enter can come before the list
+        if (chooses_first_) return;
+        accept();
+        deeds_.at(static_cast<std::size_t>(list->currentRow()))();
+    }
+
+    std::vector<std::function<void()>> deeds_;
+    bool chooses_first_ = false;
 };
-constexpr SignRow signs[] = {
-    {msg("card on a line"), msg("records in flight")},
-    {msg("label on a line"), msg("another request, or a response")},
-    {msg("small dot"), msg("routine traffic, such as a heartbeat")},
-    {msg("dashed line with a black sign"), msg("a link that is cut or slow")},
-    {msg("flag between two records"), msg("the high watermark")},
-    {msg("#3 on a record"), msg("the producer's third record; offsets have no #")},
-    {msg("dashed record with a cross"), msg("a lost record")},
-    {msg("record with an equals sign and an arc"), msg("a duplicate, tied to its original")},
-    {msg("record with an arrow"), msg("out of order")},
-    {msg("thick bottom border"), msg("synced to disk")},
-    {msg("dotted line between records"), msg("records are left out here")},
-    {msg("crossed-out circle on a record"),
-     msg("a tombstone: a record with a null value that deletes its key")},
-    {msg("× in place of a record"), msg("a deleted record")},
-    {msg("record with a cracked border"), msg("the record is corrupt on disk")},
-    {msg("gray, with a dashed border"), msg("the node is down")},
-    {msg("cylinder next to a broker's name"),
-     msg("a disk fault: full (filled), stalled (II), failed (×) or slow (zigzag)")},
-    {msg("orange hatching in the disk view"),
-     msg("only in the page cache: at risk in a power loss")},
-    {msg("triangle above the files in the disk view"), msg("where the disk is reading or writing")},
-    {msg("II"), msg("the node is paused")},
-    {msg("× on a link"), msg("a message was lost here")},
-};
-
-}  // namespace
-
-CommandPalette::CommandPalette(Workspace& workspace, Commands& commands, QWidget* parent)
-    : QDialog(parent),
-      commands_(commands),
-      words_(new QLineEdit(this)),
-      found_(new QListWidget(this)) {
-    QVBoxLayout* rows = rowsOf(*this, u"commandPalette"_s);
-    setWindowTitle(workspace.say("Command palette"));
-    words_->setObjectName(u"commandWords"_s);
-    words_->setPlaceholderText(workspace.say("Search commands"));
-    words_->setAccessibleName(words_->placeholderText());
-    found_->setObjectName(u"commandList"_s);
-    found_->setAccessibleName(windowTitle());
-    found_->setFocusPolicy(Qt::NoFocus);
-    rows->addWidget(words_);
-    rows->addWidget(found_, 1);
-    resize(56 * grid, 48 * grid);
-    words_->installEventFilter(this);
-    connect(words_, &QLineEdit::textChanged, this, &CommandPalette::search);
-    connect(found_, &QListWidget::itemClicked, this, &CommandPalette::choose);
-    search();
-}
-
-bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == words_ && event->type() == QEvent::KeyPress) {
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        if (key == Qt::Key_Up || key == Qt::Key_Down) {
-            const int step = key == Qt::Key_Up ? -1 : 1;
-            const int row = found_->currentRow() + step;
-            if (row >= 0 && row < found_->count()) found_->setCurrentRow(row);
-            return true;
-        }
-        if (key == Qt::Key_Return || key == Qt::Key_Enter) {
-            choose();
-            return true;
-        }
-    }
-    return QDialog::eventFilter(watched, event);
-}
-
-void CommandPalette::search() {
-    found_->clear();
-    const QString wanted = words_->text().trimmed();
-    for (std::size_t i = 0; i < commands_.all().size(); ++i) {
-        const Command& command = commands_.all()[i];
-        const QAction* action = commands_.action(i);
-        if (!action->isEnabled()) continue;
-        const bool fits = action->text().contains(wanted, Qt::CaseInsensitive) ||
-                          toQt(command.name.english).contains(wanted, Qt::CaseInsensitive) ||
-                          command.id.contains(wanted, Qt::CaseInsensitive);
-        if (!fits) continue;
-        const QString keys = keysOf(command);
-        auto* item = new QListWidgetItem(keys.isEmpty() ? action->text()
-                                                        : action->text() + u"    "_s + keys);
-        item->setData(Qt::UserRole, command.id);
-        found_->addItem(item);
-    }
-    found_->setCurrentRow(0);
-}
-
-void CommandPalette::choose() {
-    const QListWidgetItem* item = found_->currentItem();
-    if (item == nullptr) return;
-    QAction* action = commands_.find(item->data(Qt::UserRole).toString());
-    close();
-    if (action != nullptr) action->trigger();
-}
-
-HelpPage::HelpPage(Workspace& workspace, const Commands& commands, QWidget* parent)
-    : QDialog(parent) {
-    QVBoxLayout* rows = rowsOf(*this, u"helpPage"_s);
-    rows->setContentsMargins(0, 0, 0, 0);
-    setWindowTitle(workspace.say("Help"));
-    auto* page = new QTextBrowser(this);
-    page->setObjectName(u"help"_s);
-    page->setAccessibleName(windowTitle());
-    page->setHtml(text(workspace, commands));
-    rows->addWidget(page);
-    resize(96 * grid, 80 * grid);
-}
-
-QString HelpPage::text(const Workspace& workspace, const Commands& commands) const {
-    const auto escaped = [&](const Translatable& words) {
-        return workspace.say(words).toHtmlEscaped();
-    };
-    QString page = u"<h2>%1</h2><p>%2</p>"_s.arg(
-        escaped(msg("Using Brokerscope")),
-        escaped(msg(
-            "Click an object to inspect it. To inject a fault, pick one above the stage and click "
-            "its target. A right-click lists every action on an object. In a replay, each action "
-            "creates a branch, and the original run is kept.")));
-    for (const CommandGroup group : {CommandGroup::run, CommandGroup::act, CommandGroup::view,
-                                     CommandGroup::file, CommandGroup::help}) {
-        QString table;
-        for (const Command& command : commands.all())
-            if (command.group == group)
-                table +=
-                    u"<tr><td style='white-space:nowrap'><b>%1</b>&nbsp;&nbsp;&nbsp;</td>"
-                    u"<td>%2</td></tr>"_s.arg(keysOf(command).toHtmlEscaped(),
-                                              escaped(command.name));
-        if (!table.isEmpty())
-            page += u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(escaped(wordsOf(group)),
-                                                                          table);
-    }
-    QString legend;
-    for (const SignRow& row : signs)
-        legend += u"<tr><td><b>%1</b>&nbsp;&nbsp;&nbsp;</td><td>%2</td></tr>"_s.arg(
-            escaped(row.sign), escaped(row.meaning));
-    page += u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(escaped(msg("Symbols")), legend);
-    return page;
-}
-
-namespace {
 
 /// Partitions and nodes by their names, as entities.
 QStringList thingsOf(Workspace& workspace) {
@@ -198,13 +97,78 @@ QStringList thingsOf(Workspace& workspace) {
 
 }  // namespace
 
+void showCommandPalette(Workspace& workspace, Commands& commands, QWidget* parent) {
+    auto* dialog = new PickDialog(parent, u"commandPalette"_s, workspace.say("Command palette"),
+                                  workspace.say("Search commands"));
+    dialog->text->setObjectName(u"commandWords"_s);
+    dialog->list->setObjectName(u"commandList"_s);
+    const auto search = [dialog, &commands] {
+        dialog->clear();
+        for (const Command& command : commands.all()) {
+            QAction* action = commands.find(command.id);
+            const QStringList names{action->text(), toQt(command.name.english), command.id};
+            if (action->isEnabled() &&
+                !names.filter(dialog->text->text().trimmed(), Qt::CaseInsensitive).isEmpty())
+                dialog->add((action->text() + u"    "_s + keysOf(command)).trimmed(),
+                            [action] { action->trigger(); });
+        }
+    };
+    QObject::connect(dialog->text, &QLineEdit::textChanged, dialog, search);
+    search();
+    dialog->open();
+}
+
+void askForRecord(Workspace& workspace, QWidget* parent,
+                  const std::function<void(const sim::FoundRecord&)>& then) {
+    auto* dialog = new PickDialog(parent, u"findRecord"_s, workspace.say("Find a record"),
+                                  workspace.say("Key, value or name of a record"));
+    dialog->text->setObjectName(u"findText"_s);
+    dialog->list->setObjectName(u"foundRecords"_s);
+    const auto cancel = [dialog, &workspace] { workspace.engine().cancel(dialog->job); };
+    const auto show = [dialog, then](const sim::FoundRecords& found) {
+        dialog->summary->setText(toQt(found.summary));
+        for (const sim::FoundRecord& one : found.list)
+            dialog->add(toQt(one.name + " · " + one.text), [then, one] { then(one); });
+    };
+    QObject::connect(dialog->text, &QLineEdit::textChanged, dialog, [=, &workspace] {
+        cancel();
+        dialog->clear();
+        const std::string text = fromQt(dialog->text->text().trimmed());
+        dialog->summary->setText(workspace.say("Finding…"));
+        dialog->summary->setVisible(!text.empty());
+        if (text.empty()) return;
+        dialog->job = workspace.engine().post(
+            [run = workspace.sharedRecording(), text,
+             language = workspace.language()](const JobControl& control) {
+                return sim::find_records(*run, text, language, control.asker());
+            },
+            show);
+    });
+    QObject::connect(dialog, &QDialog::finished, dialog, cancel);
+    QObject::connect(&workspace, &Workspace::branchesChanged, dialog, &QDialog::reject);
+    dialog->open();
+}
+
+void showHelp(Workspace& workspace, const Commands& commands, QWidget* parent) {
+    showInDialog(workspace, parent, u"helpPage"_s, {96 * grid, 80 * grid}, [&] {
+        std::vector<ui::KeyGroup> groups;
+        for (const CommandGroup group : {CommandGroup::run, CommandGroup::act, CommandGroup::view,
+                                         CommandGroup::file, CommandGroup::help}) {
+            auto& keys = groups.emplace_back(workspace.speech()(wordsOf(group))).keys;
+            for (const Command& command : commands.all())
+                if (command.group == group)
+                    keys.emplace_back(fromQt(keysOf(command)), workspace.speech()(command.name));
+        }
+        return ui::help_page(std::move(groups), workspace.speech());
+    });
+}
+
 GoToDialog::GoToDialog(Workspace& workspace, QWidget* parent)
     : QDialog(parent),
       workspace_(workspace),
       place_(new QLineEdit(this)),
       complaint_(plainLabel(this)) {
-    QVBoxLayout* rows = rowsOf(*this, u"goToDialog"_s);
-    setWindowTitle(workspace.say("Go to"));
+    QFormLayout* rows = makeForm(*this, u"goToDialog"_s, workspace.say("Go to"));
     place_->setObjectName(u"place"_s);
     place_->setPlaceholderText(workspace.say("3.2s, +10ms, #1234, orders/2 or broker-1"));
     place_->setAccessibleName(windowTitle());
@@ -226,9 +190,9 @@ GoToDialog::GoToDialog(Workspace& workspace, QWidget* parent)
     auto* go_button = new QPushButton(workspace.say("Go"), this);
     go_button->setObjectName(u"go"_s);
     go_button->setDefault(true);
-    rows->addWidget(place_);
-    rows->addWidget(complaint_);
-    rows->addWidget(go_button, 0, Qt::AlignRight);
+    rows->addRow(place_);
+    rows->addRow(complaint_);
+    rows->addRow(go_button);
     complaint_->hide();
     resize(40 * grid, sizeHint().height());
     connect(go_button, &QPushButton::clicked, this, &GoToDialog::go);

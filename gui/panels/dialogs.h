@@ -4,43 +4,21 @@
 #include "gui/engine/workspace.h"
 #include "gui/panels/commands.h"
 #include "gui/widgets/format.h"
+#include "sim/screen/viewer/record_finder.h"
 
 #include <QDialog>
 
 class QLabel;
 class QLineEdit;
-class QListWidget;
-class QTextBrowser;
 
 namespace brokerscope::gui {
 
 /// All commands, found by typing; their keys beside them.
-class CommandPalette : public QDialog {
-    Q_OBJECT
-public:
-    CommandPalette(Workspace& workspace, Commands& commands, QWidget* parent);
-
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
-private:
-    void search();
-    void choose();
-
-    Commands& commands_;
-    QLineEdit* words_;
-    QListWidget* found_;
-};
-
-/// Keys, signs of the pictures and ways to do things, on one page.
-class HelpPage : public QDialog {
-    Q_OBJECT
-public:
-    HelpPage(Workspace& workspace, const Commands& commands, QWidget* parent);
-
-private:
-    QString text(const Workspace& workspace, const Commands& commands) const;
-};
+void showCommandPalette(Workspace& workspace, Commands& commands, QWidget* parent);
+/// Finds a record of the open run by its key, its value or its name, as the user types.
+void askForRecord(Workspace& workspace, QWidget* parent,
+                  const std::function<void(const sim::FoundRecord&)>& then);
+void showHelp(Workspace& workspace, const Commands& commands, QWidget* parent);
 
 /// To a time, an event, or a thing by its name: with two hundred partitions nobody looks for one.
 class GoToDialog : public QDialog {

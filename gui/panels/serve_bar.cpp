@@ -90,7 +90,7 @@ void ServeBar::look() {
         [this](const RecordingPtr& recording) {
             if (!recording) return;
             workspace_.open(recording);
-            workspace_.playback()->toEnd();
+            workspace_.playback()->to_end();
         });
 }
 

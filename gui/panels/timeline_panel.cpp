@@ -3,12 +3,12 @@
 #include "gui/engine/literal_text.h"
 #include "gui/engine/truncated.h"
 #include "gui/panels/commands.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 #include "sim/picture/scene/cards.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QMenu>
 
 #include <algorithm>
 #include <cmath>
@@ -84,8 +84,7 @@ bool TimelinePanel::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void TimelinePanel::listBranches() {
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu* menu = makePopup(this);
     for (int index = 0; const Branch& branch : workspace_.branches()) {
         QAction* action = menu->addAction(literalMenuText(toQt(branch.name)));
         action->setObjectName(u"branch:%1"_s.arg(index));

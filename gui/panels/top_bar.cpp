@@ -5,6 +5,7 @@
 #include "gui/widgets/icons.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
+#include "sim/screen/results/differences_page.h"
 
 #include <QAbstractItemView>
 #include <QHBoxLayout>
@@ -193,13 +194,11 @@ void TopBar::showVariants() {
     variant_->clear();
     if (page_ != Page::run || !workspace_.isOpen()) return;
     const scenario::Scenario& scenario = workspace_.recording().scenario();
-    variant_->addItem(workspace_.say("Base scenario"), QString());
-    const auto title_of = [&](const scenario::VariantInfo& variant) {
-        const std::string& title = variant.title.in(workspace_.language());
-        return toQt(title.empty() ? variant.name : title);
+    const auto add = [&](const std::string& name) {
+        variant_->addItem(toQt(ui::variant_title(scenario, name, workspace_.speech())), toQt(name));
     };
-    for (const scenario::VariantInfo& variant : scenario.variants)
-        variant_->addItem(title_of(variant), toQt(variant.name));
+    add({});
+    for (const scenario::VariantInfo& variant : scenario.variants) add(variant.name);
     variant_->setCurrentIndex(std::max(0, variant_->findData(toQt(scenario.variant))));
     variant_->view()->setMinimumWidth(variant_->view()->sizeHintForColumn(0) + 4 * grid);
 }

@@ -20,7 +20,7 @@ class TopBar : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Page : std::uint8_t { home, course, library, audit, sandbox, lesson, run };
+    enum class Page : std::uint8_t { course, library, audit, sandbox, lesson, run };
 
     TopBar(Workspace& workspace, Commands& commands, QWidget* parent = nullptr);
 
@@ -56,7 +56,7 @@ private:
     QComboBox* variant_;
     QLineEdit* search_;
     QToolButton* menu_;
-    Page page_ = Page::home;
+    Page page_ = Page::course;
     bool offers_lesson_ = false;
 };
 

@@ -2,12 +2,12 @@
 
 #include "gui/engine/text.h"
 #include "gui/widgets/plain_label.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 #include "sim/picture/scene/side_by_side.h"
 #include "sim/picture/scene/timeline/timeline.h"
 
 #include <QGridLayout>
-#include <QInputDialog>
 #include <QLabel>
 #include <QPainter>
 
@@ -60,8 +60,6 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
             [this](const QString& entity, QPointF, Qt::KeyboardModifiers modifiers) {
                 choose(entity, modifiers);
             });
-    connect(&stage(), &Canvas::hovered, this,
-            [this](const QString& entity) { workspace_.hover(fromQt(entity)); });
     connect(&beside(), &Canvas::clicked, this, [this](const QString& entity) {
         if (taker_) taker_(entity);
     });
@@ -239,20 +237,14 @@ void WorldPanel::choose(const QString& entity, Qt::KeyboardModifiers modifiers) 
 }
 
 void WorldPanel::askWhatToFind() {
-    auto* dialog = new QInputDialog(this);
-    dialog->setObjectName(u"findDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace_.say("Find in log"));
-    dialog->setLabelText(workspace_.say("Offset (such as 4711) or time (such as 3.2s):"));
-    dialog->setOkButtonText(workspace_.say("Find"));
-    dialog->setCancelButtonText(workspace_.say("Cancel"));
-    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& what) {
+    const auto find = [this](const QString& what) {
         if (workspace_.viewer().find_on_disk(*workspace_.playback(), fromQt(what.trimmed())))
             return refresh();
         Q_EMIT workspace_.failed(
             workspace_.say("Enter an offset such as 4711 or a time such as 3.2s."));
-    });
-    dialog->open();
+    };
+    askForText(workspace_, this, workspace_.say("Find in log"),
+               workspace_.say("Offset (such as 4711) or time (such as 3.2s):"), {}, find);
 }
 
 }  // namespace brokerscope::gui

@@ -6,7 +6,6 @@
 #include "sim/screen/sandbox/model/script_json.h"
 
 #include <QFile>
-#include <QFileDialog>
 #include <QFileInfo>
 
 namespace brokerscope::gui {
@@ -64,27 +63,14 @@ void SandboxPage::keep() {
     const std::string text = sandbox::script_text(script);
     if (text == kept_ && (!stored || sandbox::script_text(stored->script) != text)) return;
     kept_ = text;
-    workspace_.settings().set(kept_key, sandbox::is_untouched(script)
-                                            ? QString()
-                                            : toQt(sandbox::saved_text(screen_.sandbox())));
+    workspace_.settings().setValue(kept_key, sandbox::is_untouched(script)
+                                                 ? QString()
+                                                 : toQt(sandbox::saved_text(screen_.sandbox())));
 }
 
 bool SandboxPage::save(const QString& path) {
-    const std::string text = screen_.saved_text();
-    const SaveResult saved =
-        saveFile(path, QByteArrayView(text), FileKind::scenario, workspace_.language());
-    Q_EMIT told(saved ? workspace_.say("Saved: {}", path) : saved.error());
-    return saved.has_value();
-}
-
-void SandboxPage::askWhereToSave() {
-    auto* dialog =
-        new QFileDialog(this, workspace_.say("Save the sandbox"), u"sandbox.yaml"_s, u"*.yaml"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(u"yaml"_s);
-    connect(dialog, &QFileDialog::fileSelected, this, &SandboxPage::save);
-    dialog->open();
+    return workspace_.tellSaved(
+        path, saveFile(path, screen_.saved_text(), FileKind::scenario, workspace_.language()));
 }
 
 }  // namespace brokerscope::gui

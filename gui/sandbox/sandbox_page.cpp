@@ -2,11 +2,10 @@
 
 #include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
+#include "gui/widgets/prompts.h"
 #include "sim/screen/sandbox/screen/controls.h"
 
-#include <QInputDialog>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QPointer>
 
 #include <algorithm>
@@ -106,8 +105,6 @@ void SandboxPage::connectPointer() {
     });
 }
 
-SandboxPage::~SandboxPage() = default;
-
 void SandboxPage::setManualTime(bool manual) {
     manual_ = manual;
     if (manual) frames_.stop();
@@ -138,10 +135,27 @@ void SandboxPage::pressAt(const QString& entity, QPointF place) {
 }
 
 void SandboxPage::press(std::string_view entity, double across) {
+    const auto setter = [this](void (sandbox::Screen::*set)(std::string)) {
+        return [this, set](const QString& text) {
+            (screen_.*set)(fromQt(text));
+            refresh();
+        };
+    };
     switch (screen_.press(entity, across)) {
-        case sandbox::Request::save: askWhereToSave(); break;
-        case sandbox::Request::ask_for_key: askForKey(); break;
-        case sandbox::Request::ask_for_value: askForValue(); break;
+        case sandbox::Request::save:
+            askWhereToSave(this, workspace_.say("Save the sandbox"), u"sandbox.yaml"_s, u"yaml"_s,
+                           [this](const QString& path) { save(path); });
+            break;
+        case sandbox::Request::ask_for_key:
+            askForText(workspace_, this, workspace_.say("Record key"),
+                       workspace_.say("Key of the records that you send (empty for none):"),
+                       toQt(screen_.state().key), setter(&sandbox::Screen::set_key));
+            break;
+        case sandbox::Request::ask_for_value:
+            askForText(workspace_, this, workspace_.say("Record value"),
+                       workspace_.say("Value of the records that you send (empty for a number):"),
+                       toQt(screen_.state().value), setter(&sandbox::Screen::set_value));
+            break;
         case sandbox::Request::search: search(); break;
         case sandbox::Request::stop_work: workspace_.engine().cancel(std::exchange(job_, 0)); break;
         case sandbox::Request::list_problems:
@@ -150,15 +164,17 @@ void SandboxPage::press(std::string_view entity, double across) {
         case sandbox::Request::choose:
             showMenu(placeOf(entity).isEmpty() ? menu_place_ : placeOf(entity).center());
             break;
-        case sandbox::Request::list_faults:
-            Q_EMIT faultsWanted(u"node:"_s + toQt(screen_.menu("en").title),
-                                mapToGlobal(menu_place_.toPoint()));
-            break;
         case sandbox::Request::none: break;
     }
     answer();
     // A script expects to see what its click did, without letting time pass.
     if (manual_) screen_.come_to_rest();
+    Q_EMIT changed();
+    refresh();
+}
+
+void SandboxPage::editSettings(const ui::Action& action) {
+    screen_.edit_settings(action, workspace_.language());
     Q_EMIT changed();
     refresh();
 }
@@ -182,34 +198,6 @@ void SandboxPage::keyPressEvent(QKeyEvent* event) {
     if (control.empty()) return Canvas::keyPressEvent(event);
 
     press("button:" + std::string(control));
-}
-
-void SandboxPage::askForKey() {
-    askForText(workspace_.say("Record key"),
-               workspace_.say("Key of the records that you send (empty for none):"),
-               screen_.state().key, &sandbox::Screen::set_key);
-}
-
-void SandboxPage::askForValue() {
-    askForText(workspace_.say("Record value"),
-               workspace_.say("Value of the records that you send (empty for a number):"),
-               screen_.state().value, &sandbox::Screen::set_value);
-}
-
-void SandboxPage::askForText(const QString& title, const QString& label, const std::string& text,
-                             void (sandbox::Screen::*set)(std::string)) {
-    auto* dialog = new QInputDialog(this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(title);
-    dialog->setLabelText(label);
-    dialog->setOkButtonText(workspace_.say("OK"));
-    dialog->setCancelButtonText(workspace_.say("Cancel"));
-    dialog->setTextValue(toQt(text));
-    connect(dialog, &QInputDialog::textValueSelected, this, [this, set](const QString& entered) {
-        (screen_.*set)(fromQt(entered));
-        refresh();
-    });
-    dialog->open();
 }
 
 void SandboxPage::search() {
@@ -249,8 +237,7 @@ void SandboxPage::answer() {
 
 void SandboxPage::showMenu(QPointF place) {
     menu_place_ = place;
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
+    QMenu* menu = makePopup(this);
     for (const sandbox::Menu::Entry& entry : screen_.menu(workspace_.language()).entries)
         menu->addAction(literalMenuText(toQt(entry.text)), this,
                         [this, entity = entry.entity] { press(entity); });

@@ -21,7 +21,6 @@ class SandboxPage : public Canvas {
 public:
     /// Unless its time is manual, it continues the sandbox that was kept.
     SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent);
-    ~SandboxPage() override;
 
     const sim::sandbox::Screen& sandboxScreen() const { return screen_; }
     /// What the web app opens as this sandbox, with its `#`.
@@ -30,6 +29,7 @@ public:
     void setManualTime(bool manual);
     void advance(double seconds);
     void press(std::string_view entity, double across = 0.5);
+    void editSettings(const ui::Action& action);
     /// Writes the run as a scenario file, and says so or why not.
     bool save(const QString& path);
     /// The present sandbox as a file; empty if opening `saved` would lose nothing.
@@ -40,12 +40,10 @@ public:
     void keep();
 
 Q_SIGNALS:
-    void told(const QString& message);
     void searchWanted();
     /// The script may be another one now.
     void changed();
     void problemsWanted(const sim::sandbox::Focus& focus);
-    void faultsWanted(const QString& entity, QPoint global);
 
 protected:
     bool event(QEvent* event) override;
@@ -58,11 +56,6 @@ private:
     void restore();
     void showMenu(QPointF place);
     void pressAt(const QString& entity, QPointF place);
-    void askWhereToSave();
-    void askForKey();
-    void askForValue();
-    void askForText(const QString& title, const QString& label, const std::string& text,
-                    void (sim::sandbox::Screen::*set)(std::string));
     void search();
     void answer();
 

@@ -1,12 +1,11 @@
 #include "gui/sandbox/share_dialog.h"
 
 #include "gui/widgets/plain_label.h"
+#include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 
 #include <QClipboard>
-#include <QFormLayout>
 #include <QGuiApplication>
-#include <QLineEdit>
 #include <QPushButton>
 #include <QUrl>
 
@@ -25,8 +24,7 @@ QString packed(const std::string& text) {
 
 QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* parent) {
     auto* dialog = new QDialog(parent);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace.say("Share link"));
+    QFormLayout* rows = makeForm(*dialog, u"shareDialog"_s, workspace.say("Share link"));
     QLabel* about = plainLabel(
         dialog,
         workspace.say(
@@ -58,7 +56,7 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
     };
     QObject::connect(site, &QLineEdit::textChanged, dialog, update);
     const auto finish = [=, &workspace](const QString& text) {
-        workspace.settings().set(key, site->text());
+        workspace.settings().setValue(key, site->text());
         QGuiApplication::clipboard()->setText(text);
         dialog->accept();
     };
@@ -72,8 +70,6 @@ QDialog* shareDialog(Workspace& workspace, const QString& fragment, QWidget* par
                 url.toString(QUrl::FullyEncoded).toHtmlEscaped()));
     });
     update();
-    auto* rows = new QFormLayout(dialog);
-    rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
     rows->addRow(about);
     rows->addRow(workspace.say("Site"), site);
     rows->addRow(workspace.say("Link"), link);

@@ -33,7 +33,7 @@ export function showChoices(app: App, { title, entries }: NonNullable<Reply['cho
     entry(text, detail, () => void app.command(request))))
 }
 
-/** Opens the run of the live sandbox or of a lesson as a document. */
+/** Opens the run of a lesson as a document. */
 export const editButton = (app: App): HTMLElement =>
   button(say('Edit'), () => void app.command({ do: 'document' }))
 

@@ -1,10 +1,11 @@
 // The settings and the text of a run's document, next to its stage. A pause in typing reruns it.
 
 import type { App } from './app.js'
-import { button, fill, h } from './dom.js'
+import { BlockView } from './blocks.js'
+import { button, h } from './dom.js'
 import { keptDraft, storeDraft } from './kept_work.js'
 import { say } from './preferences.js'
-import type { Completions, TextError } from './protocol.js'
+import type { Completions, Draft, Request, TextError } from './protocol.js'
 import { SettingsPanel } from './settings.js'
 import type { TextEditor } from './text_editor.js'
 
@@ -15,7 +16,8 @@ export class EditPanel {
   private readonly tabs: HTMLButtonElement[]
   private readonly settings: SettingsPanel
   private readonly place = h('div', { className: 'editor', hidden: true })
-  private readonly errors = h('div', { className: 'errors', role: 'status' })
+  private readonly status = new BlockView('errors', action => this.perform(action))
+  private errors: TextError[] = []
   private editor?: TextEditor
   private loading?: Promise<void>
   private pause?: ReturnType<typeof setTimeout>
@@ -29,7 +31,9 @@ export class EditPanel {
       button(name, () => void this.showTab(place === 1).catch(app.report), 'flat'))
     this.tabs[0].ariaCurrent = 'true'
     this.element = h('section', { className: 'edit', hidden: true },
-      h('div', 'row tabs', ...this.tabs), this.settings.element, this.place, this.errors)
+      h('div', 'row tabs', ...this.tabs), this.settings.element, this.place, this.status.element)
+    this.status.element.role = 'status'
+    this.status.element.hidden = true
   }
 
   toggle(): void {
@@ -44,7 +48,8 @@ export class EditPanel {
 
   /** `text` is that of the run on the stage. It never replaces typing that has not run. */
   show(text: string): void {
-    if (text === this.text) return
+    // Its actions may have changed.
+    if (text === this.text) return this.check()
     const keepsTyping = this.hasDraft
     if (keepsTyping) storeDraft(this.text, this.text)
     this.text = text
@@ -52,8 +57,8 @@ export class EditPanel {
     if (keepsTyping) return this.noteTyping(this.typed)
     this.typed = keptDraft(text) ?? text
     this.editor?.show(this.typed)
-    this.showErrors([])
     if (this.hasDraft) this.openDraft().catch(this.app.report)
+    else this.check()
   }
 
   private noteTyping(text: string): void {
@@ -68,19 +73,17 @@ export class EditPanel {
     this.element.hidden = false
     this.noteTyping(this.typed)
     await this.showTab(true)
-    const { errors } = await this.app.remote.call<{ errors: TextError[] }>({ do: 'check', text: this.typed })
-    this.showErrors(errors)
-    if (errors.length > 0) this.editor?.goTo(errors[0])
-    else this.errors.append(button(say('Run this text'), () => this.rerun(), 'primary'), this.discarding())
+    await this.ask('check')
+    if (this.errors.length > 0) this.editor?.goTo(this.errors[0])
   }
 
-  private discarding(): HTMLElement {
-    return button(say('Discard my typing'), () => {
-      clearTimeout(this.pause)
-      this.noteTyping(this.text)
-      this.editor?.show(this.text)
-      this.showErrors([])
-    })
+  private perform({ do: verb, value }: Request): void {
+    if (verb === 'run-draft') return this.rerun()
+    if (verb === 'go-to-mistake') return this.editor?.goTo(this.errors[Number(value)])
+    clearTimeout(this.pause)
+    this.noteTyping(this.text)
+    this.editor?.show(this.text)
+    this.check()
   }
 
   private async showTab(isText: boolean): Promise<void> {
@@ -91,7 +94,8 @@ export class EditPanel {
       }))
     }
     this.settings.element.hidden = isText
-    this.place.hidden = !isText
+    this.place.hidden = this.status.element.hidden = !isText
+    this.check()
     this.tabs.forEach((tab, place) => { tab.ariaCurrent = place === Number(isText) ? 'true' : null })
   }
 
@@ -110,19 +114,15 @@ export class EditPanel {
 
   private rerun(): void {
     if (!this.element.isConnected) return
-    this.app.remote.call<{ errors: TextError[] }>({ do: 'edit', text: this.typed }).then(({ errors }) => {
-      this.showErrors(errors)
-      this.onChanged()
-    }).catch(this.app.report)
+    this.ask('edit').then(this.onChanged).catch(this.app.report)
   }
 
-  private showErrors(errors: TextError[]): void {
-    this.editor?.showErrors(errors)
-    fill(this.errors,
-      ...errors.map(error => button(
-        (error.line > 0 ? say('Line {}: ', error.line) : '') + error.message,
-        () => this.editor?.goTo(error), 'sentence harm')),
-      errors.length > 0 && h('p', 'quiet', say('The stage shows the last text that was valid.')),
-      errors.length > 0 && this.discarding())
+  private check(): void {
+    if (!this.place.hidden) this.ask('check').catch(this.app.report)
+  }
+
+  private async ask(verb: 'edit' | 'check'): Promise<void> {
+    this.errors = (await this.status.ask<Draft>(this.app.remote, { do: verb, text: this.typed })).errors
+    this.editor?.showErrors(this.errors)
   }
 }

@@ -2,7 +2,7 @@
 // sandbox, and a new tab continues the one that was changed last.
 
 import { store, stored } from './preferences.js'
-import type { Place } from './protocol.js'
+import type { AuditFile, Place } from './protocol.js'
 
 const sandboxKey = 'brokerscope.sandbox'
 /** Release 0.3.0 has kept its continued sandbox here, with the title as `continues`. */
@@ -84,4 +84,25 @@ export const keptDraft = (base: string) => keptList<Draft>(draftKey).find(one =>
 export function storeDraft(base: string, text: string): void {
   const others = keptList<Draft>(draftKey).filter(one => one?.base !== base)
   storeList(draftKey, text === base ? others : [{ base, text }, ...others])
+}
+
+const auditKey = 'brokerscope.audit'
+let auditFiles: AuditFile[] | undefined
+
+/** They can hold passwords, so only this tab keeps them. */
+export function keptAuditFiles(): AuditFile[] | undefined {
+  try {
+    return auditFiles ??= JSON.parse(sessionStorage.getItem(auditKey) ?? '') as AuditFile[]
+  } catch {
+    return undefined
+  }
+}
+
+export function keepAuditFiles(files?: AuditFile[]): void {
+  auditFiles = files
+  try {
+    sessionStorage.setItem(auditKey, JSON.stringify(files))
+  } catch {
+    // They are in memory.
+  }
 }

@@ -5,10 +5,10 @@
 import { say } from './preferences.js'
 import type { Place } from './protocol.js'
 
-const plainKeys = ['lesson', 'scenario', 'variant', 'subjectVariant', 'shows'] as const
+const plainKeys = ['lesson', 'scenario', 'variant', 'subjectVariant', 'shows', 'title', 'besideTitle'] as const
 const numberKeys = ['step', 'at', 'live'] as const
 /** Deflated, then in base64url. */
-const packedKeys = ['sandbox', 'text', 'subject'] as const
+const packedKeys = ['sandbox', 'text', 'subject', 'beside'] as const
 export const textBytesMax = 1 << 20
 
 class TooLarge extends Error {

@@ -11,6 +11,8 @@ export interface Page {
   stage?: Stage
   /** Whether it has used the key. */
   onKey?(event: KeyboardEvent): boolean
+  /** The engine has done a command. */
+  onCommand?(): void
   /** Takes dropped files, instead of the app opening them. */
   onFiles?(files: File[]): Promise<void>
 }

@@ -17,6 +17,10 @@ export interface Place {
   subjectVariant?: string
   /** The view, the zoom and the open problem, in the engine's words. */
   shows?: string
+  /** The scenario of a comparison's second run, and the titles of both runs. */
+  beside?: string
+  title?: string
+  besideTitle?: string
   file?: string
   variant?: string
   step?: number
@@ -54,35 +58,15 @@ export interface Playback {
   event: string
 }
 
-export type Runs = { text: string, term: string }[]
-export type Line = { runs: Runs, tone: string }[]
-
 export interface Lesson {
+  page: Block
   title: string
   phase: 'asking' | 'going' | 'told' | 'trying' | 'finished'
   step: number
-  steps: number
-  caption: Runs
-  question: Runs
-  kind: 'choice' | 'several' | 'number' | 'point'
-  answers: { text: string, isChosen: boolean, isCorrect: boolean }[]
-  hints: Runs[]
-  hintsLeft: number
-  outcome: Line[]
-  challenge: Line[]
-  settings: { name: string, values: string[], chosen: number, isEnabled: boolean }[]
-  figures: { name: string, first: string, second: string, factor: string }[]
-  ending: { title: string, runs: Runs }[]
-  isLab: boolean
-  /** In a lab, the ID that has selected its variant. */
-  student?: string
+  asksToPoint: boolean
   takesActions: boolean
-  attempts: number
-  isBeingJudged: boolean
-  isOnOwnRun: boolean
-  isStopMissing: boolean
-  canGoBack: boolean
-  next?: { id: string, title: string }
+  /** Only in a lab: the ID that has selected its variant. */
+  student?: string
 }
 
 export interface Cell { text?: string, tone?: string, action?: Request }
@@ -90,8 +74,8 @@ export interface Row { cells: Cell[], action?: Request, tip?: string, parts?: Ro
 
 /** A part of a page, as in sim/screen/page/page.h. What is empty or false is omitted. */
 export interface Block {
-  kind: 'column' | 'row' | 'grid' | 'card' | 'text' | 'button' | 'fold' | 'entry' | 'choice' | 'progress'
-    | 'field' | 'filter' | 'toggle' | 'table' | 'article'
+  kind: 'column' | 'row' | 'list' | 'grid' | 'tiles' | 'card' | 'tile' | 'text' | 'button' | 'fold' | 'entry'
+    | 'answer' | 'choice' | 'progress' | 'field' | 'setting' | 'filter' | 'number' | 'editor' | 'toggle' | 'report' | 'table' | 'article'
   id?: string
   text?: string
   tone?: string
@@ -101,7 +85,7 @@ export interface Block {
   isOn?: boolean
   isDisabled?: boolean
   parts?: Block[]
-  style?: 'plain' | 'tree' | 'matrix' | 'log' | 'history'
+  style?: 'plain' | 'tree' | 'matrix' | 'figures' | 'log' | 'history'
   columns?: string[]
   rows?: Row[]
   /** How many rows of a log come before `rows`. */
@@ -112,18 +96,7 @@ export interface Block {
 export interface TextError { line: number, column: number, message: string }
 export interface Completions { typed: string, choices: { text: string, help: string, fallback: string }[] }
 
-export interface SettingField {
-  name: string
-  path: string
-  value: string
-  fallback: string
-  meaning: string
-  choices: string[]
-}
-export interface SettingsForm {
-  sections: { title: string, removal: string, fields: SettingField[] }[]
-  omitted: number
-}
+export interface Draft { errors: TextError[] }
 
 export interface Search { page: Block, isRunning: boolean }
 
@@ -184,50 +157,14 @@ export interface Reply {
   share?: Place
   /** The answer file, if the command has changed it. */
   answers?: string
-  /** For the document that `go` opens: show its editor, or the actions on this entity. */
+  /** For the document that `go` opens: show its editor. */
   opens?: 'edit'
-  actionsOf?: string
+  tell?: { title: string, text: string }
+  /** The audit's files, if they are now other ones. */
+  files?: AuditFile[]
 }
 
-export interface LessonCard {
-  id: string
-  title: string
-  question: string
-  minutes: number
-  isLab: boolean
-  isFinished: boolean
-  hasFailed: boolean
-  /** Where it continues, from 0. */
-  step: number
-}
-
-export interface Track { id: string, title: string, summary: string, minutes: number, isChosen: boolean }
-
-export interface Module {
-  title: string
-  question: string
-  lessons: LessonCard[]
-  further: LessonCard[]
-  labs: LessonCard[]
-  discuss: string
-  /** Minutes since the start of the track. */
-  from: number
-  to: number
-}
-
-export interface Course {
-  tracks: Track[]
-  /** Of the chosen track. */
-  modules: Module[]
-  all: LessonCard[]
-  student: string
-  name: string
-  marks: string
-}
-
-export interface ScenarioCard { id: string, title: string, summary: string, group: string }
-export interface Term { id: string, name: string, text: string }
-export interface Audit { html: string, replays: { name: string, check: string, text: string }[] }
+export interface AuditFile { name: string, text: string }
 
 export interface DroppedFile { path: string, bytes: Uint8Array }
 

@@ -4,9 +4,6 @@
 import { showActions, showChoices, showTargets } from './actions.js'
 import type { App } from './app.js'
 import type { Page } from './page.js'
-import { auditPage } from './audit.js'
-import { glossaryPage, libraryPage } from './catalog.js'
-import { coursePage } from './course.js'
 import { askForText, closeDialog, notify, ProgressBox, showDialog, showError } from './dialogs.js'
 import { h } from './dom.js'
 import { acceptDrops, checkSize, chooseFiles, saveFile } from './files.js'
@@ -14,6 +11,7 @@ import { showHeader, type Tab } from './header.js'
 import { ignoreKept, keepSandbox, keptSandbox, lacksComments, storeDocument } from './kept_work.js'
 import { LessonPage } from './lesson.js'
 import { fragmentOf, placeOf } from './links.js'
+import { auditPage, coursePage, glossaryPage, libraryPage } from './lists.js'
 import { answersKey, look, say, store, stored } from './preferences.js'
 import type { DroppedFile, Place, Reply, Request } from './protocol.js'
 import { Interrupted, type Remote } from './remote.js'
@@ -27,7 +25,7 @@ const listPages = new Map<string, [Tab, (app: App) => Page | Promise<Page>]>([
   ['#library', ['library', libraryPage]], ['#audit', ['audit', auditPage]],
 ])
 /** Commands that take no time. Before any other, the place is noted, in case it is canceled. */
-const quickCommands = new Set(['time', 'button:back', 'button:forward', 'next', 'answer'])
+const quickCommands = new Set(['time', 'button:back', 'button:forward', 'next', 'answer', 'enter-number'])
 /** A closing page cannot wait for the engine, so the sandbox's clock is noted this often. */
 const keepingMilliseconds = 2000
 
@@ -69,6 +67,7 @@ export class Shell implements App {
       const reply = await this.remote.call(request)
       if (this.place?.sandbox) void this.notePlace()
       this.page?.stage?.refresh()
+      this.page?.onCommand?.()
       await this.serve(reply)
     } catch (error) {
       this.report(error)
@@ -227,8 +226,8 @@ export class Shell implements App {
     page.stage?.start()
   }
 
-  private async serve(reply: Reply): Promise<void> {
-    const { download, ask, menu, targets, choose, go, opens, actionsOf, share, answers } = reply
+  async serve(reply: Reply): Promise<void> {
+    const { download, ask, menu, targets, choose, go, opens, tell, share, answers } = reply
     if (answers) store(answersKey, answers)
     if (share) await this.share(share)
     if (download) saveFile(download.name, download.bytes ?? download.text ?? '')
@@ -238,7 +237,7 @@ export class Shell implements App {
     if (choose) showChoices(this, choose)
     if (go) await this.go(go)
     if (opens && this.page instanceof RunPage) this.page.toggleEditor()
-    if (actionsOf) await this.command({ do: 'actions', entity: actionsOf })
+    if (tell) showDialog(tell.title, h('p', '', tell.text))
   }
 
   /** The file of `brokerscope gui FILE`. With POST, the service worker keeps no copy of it. */

@@ -2,8 +2,6 @@
 // A button with labels inside: a door, a lesson of the course, a card of the library. As wide as it
 // may be, as high as its words need; whoever cannot see it hears all its words.
 
-#include "sim/picture/scene/drawing/theme.h"
-
 #include <QPushButton>
 #include <QWidget>
 
@@ -32,25 +30,5 @@ public:
 protected:
     bool event(QEvent* event) override;
 };
-
-/// How far somebody is with a lesson, as a painted sign.
-class LessonSign : public QWidget {
-    Q_OBJECT
-
-public:
-    enum class State : std::uint8_t { untouched, begun, finished };
-    LessonSign(State state, bool next, const sim::scene::Theme& theme, QWidget* parent = nullptr);
-
-protected:
-    void paintEvent(QPaintEvent* event) override;
-
-private:
-    State state_;
-    bool next_;
-    const sim::scene::Theme& theme_;
-};
-
-/// Rules for the kinds of card, beside those of style.h.
-QString cardStyleOf(const sim::scene::Theme& theme);
 
 }  // namespace brokerscope::gui

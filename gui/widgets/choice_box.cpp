@@ -14,8 +14,9 @@ void ChoiceBox::initStyleOption(QStyleOptionComboBox* option) const {
 }
 
 void ChoiceBox::keyPressEvent(QKeyEvent* event) {
-    for (const int opens : {Qt::Key_Up, Qt::Key_Down, Qt::Key_Return, Qt::Key_Enter})
-        if (event->key() == opens) return showPopup();
+    const int key = event->key();
+    const bool is_enter = key == Qt::Key_Return || key == Qt::Key_Enter;
+    if (key == Qt::Key_Up || key == Qt::Key_Down || (is_enter && !isEditable())) return showPopup();
     QComboBox::keyPressEvent(event);
 }
 

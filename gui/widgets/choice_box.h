@@ -3,6 +3,7 @@
 // text that is too long for it ends in dots; the list shows it whole.
 
 #include <QComboBox>
+#include <QWheelEvent>
 
 namespace brokerscope::gui {
 
@@ -14,6 +15,8 @@ public:
 protected:
     /// Opens the list: an arrow alone chooses nothing.
     void keyPressEvent(QKeyEvent* event) override;
+    /// Whoever scrolls a page must not change a setting on the way.
+    void wheelEvent(QWheelEvent* event) override { event->ignore(); }
     void paintEvent(QPaintEvent* event) override;
     void initStyleOption(QStyleOptionComboBox* option) const override;
 };

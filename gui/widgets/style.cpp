@@ -20,15 +20,13 @@ QColor onAccent(const Theme& theme) {
 // Names in braces stand for colours and sizes; `sheet` puts them in.
 constexpr const char* rules = R"(
 * { outline: 0; }
-QMainWindow, QDialog, QWidget#page, QScrollArea, QScrollArea > QWidget > QWidget
+QMainWindow, QDialog, QScrollArea, QScrollArea > QWidget > QWidget
     { background: {ground}; }
 QWidget { color: {ink}; font-size: {text}px; }
 QToolTip { background: {panel}; color: {ink}; border: 1px solid {line}; padding: 4px 8px; }
 
-QWidget#topBar, QWidget#sidePanel, QWidget#bottomPanel, QWidget#banner
-    { background: {panel}; }
+QWidget#topBar, QWidget#sidePanel, QWidget#bottomPanel { background: {panel}; }
 QFrame#hairline { background: {line}; border: 0; max-height: 1px; min-height: 1px; }
-QFrame#hairlineVertical { background: {line}; border: 0; max-width: 1px; min-width: 1px; }
 
 QMenu { background: {panel}; border: 1px solid {line}; padding: 8px 0; }
 QMenu::item { padding: 6px 32px 6px 24px; }
@@ -40,11 +38,8 @@ QMenu::indicator:checked { background: {accent}; }
 
 QLabel { background: transparent; }
 QLabel#title { font-weight: bold; }
-QLabel#heading { font-size: {title}px; font-weight: bold; }
 QLabel#refused { color: {quiet}; }
 QLabel#quiet { color: {quiet}; font-size: {small}px; }
-QLabel#clock { font-size: {title}px; font-weight: bold; }
-QLabel#pass { color: {good}; font-weight: bold; }
 QLabel#fail, QLabel#truncated { color: {mistake}; font-weight: bold; }
 
 QPushButton, QToolButton { background: transparent; border: 1px solid transparent;
@@ -54,21 +49,17 @@ QPushButton:hover, QToolButton:hover { background: {hover}; }
 QPushButton:pressed, QToolButton:pressed { background: {pressed}; }
 QPushButton:focus, QToolButton:focus { border-color: {accent}; }
 QPushButton:disabled, QToolButton:disabled { color: {faint}; }
-QPushButton:default, QPushButton#primary { background: {accent}; color: {onAccent};
+QPushButton:default { background: {accent}; color: {onAccent};
     border-color: {accent}; font-weight: bold; }
-QPushButton:default:hover, QPushButton#primary:hover { background: {accentHover}; }
-QPushButton:default:focus, QPushButton#primary:focus { border-color: {ink}; }
+QPushButton:default:hover { background: {accentHover}; }
+QPushButton:default:focus { border-color: {ink}; }
 QToolButton:checked, QPushButton:checked { background: {pressed}; }
-QToolButton#link, QPushButton#link { color: {accent}; border-color: transparent; padding: 2px 4px;
-    text-align: left; background: transparent; }
-QToolButton#link:hover, QPushButton#link:hover { background: {hover}; }
-QToolButton#link:focus, QPushButton#link:focus { border-color: {accent}; }
 QToolButton::menu-indicator { image: none; }
 
-QLineEdit, QSpinBox, QDoubleSpinBox, QPlainTextEdit, QTextEdit { background: {field}; color: {ink};
+QLineEdit, QPlainTextEdit, QTextEdit { background: {field}; color: {ink};
     border: 1px solid {line}; border-radius: 4px; padding: 5px 8px;
     selection-background-color: {accent}; selection-color: {onAccent}; }
-QLineEdit:focus, QSpinBox:focus, QDoubleSpinBox:focus, QPlainTextEdit:focus, QTextEdit:focus
+QLineEdit:focus, QPlainTextEdit:focus, QTextEdit:focus
     { border-color: {accent}; }
 QTextBrowser { background: {panel}; border: 0; padding: 16px; }
 QComboBox { background: {panel}; border: 1px solid {line}; border-radius: 4px; padding: 5px 8px; }
@@ -78,14 +69,13 @@ QComboBox:focus { border-color: {accent}; }
 QComboBox::drop-down { border: 0; width: 24px; }
 QComboBox QAbstractItemView { background: {panel}; border: 1px solid {line}; padding: 4px;
     selection-background-color: {hover}; selection-color: {ink}; }
-QCheckBox, QRadioButton { spacing: 8px; padding: 4px; border: 1px solid transparent;
+QCheckBox { spacing: 8px; padding: 4px; border: 1px solid transparent;
     border-radius: 4px; background: transparent; }
-QCheckBox:focus, QRadioButton:focus { border-color: {accent}; }
-QCheckBox::indicator, QRadioButton::indicator { width: 14px; height: 14px;
+QCheckBox:focus { border-color: {accent}; }
+QCheckBox::indicator { width: 14px; height: 14px;
     border: 2px solid {edge}; background: {field}; }
 QCheckBox::indicator { border-radius: 3px; }
-QRadioButton::indicator { border-radius: 9px; }
-QCheckBox::indicator:checked, QRadioButton::indicator:checked { background: {accent};
+QCheckBox::indicator:checked { background: {accent};
     border-color: {accent}; }
 
 QTabWidget::pane { border: 0; border-top: 1px solid {line}; background: {panel}; }
@@ -132,9 +122,6 @@ QFrame#toast { background: {ink}; border-radius: 8px; }
 QFrame#toast QLabel { color: {ground}; }
 QFrame#toast QLabel#toastText { font-size: {text}px; font-weight: bold; }
 QFrame#toast QLabel#toastUndo { font-size: {small}px; }
-QFrame#card { background: {panel}; border: 1px solid {line}; border-radius: 8px; }
-QFrame#card:hover { border-color: {accent}; }
-QFrame#banner { background: {panel}; border: 0; border-bottom: 1px solid {line}; }
 )";
 
 }  // namespace
@@ -185,7 +172,9 @@ QPalette paletteOf(const Theme& theme) {
     return palette;
 }
 
-QString styleSheetOf(const Theme& theme) {
+QString styleSheetOf(const Theme& theme) { return themed(QString::fromUtf8(rules), theme); }
+
+QString themed(QString sheet, const Theme& theme) {
     const QColor ink = colourOf(theme.ink);
     const QColor panel = colourOf(theme.panel);
     const QColor accent = accentOf(theme);
@@ -214,7 +203,6 @@ QString styleSheetOf(const Theme& theme) {
         {"{small}", size(std::max(12.0, theme.small))},
         {"{title}", size(theme.title)},
     };
-    QString sheet = QString::fromUtf8(rules);
     for (const auto& [name, value] : words) sheet.replace(QLatin1StringView(name), value);
     return sheet;
 }

@@ -25,5 +25,7 @@ QColor hairlineOf(const sim::scene::Theme& theme);
 
 QPalette paletteOf(const sim::scene::Theme& theme);
 QString styleSheetOf(const sim::scene::Theme& theme);
+/// Puts in the colors and sizes that `sheet` names in braces, such as `{panel}`.
+QString themed(QString sheet, const sim::scene::Theme& theme);
 
 }  // namespace brokerscope::gui

@@ -1,9 +1,8 @@
 #include "sim/pages/catalog.h"
 
-#include "sim/lessons/model/lab.h"
-#include "sim/lessons/model/tracks.h"
 #include "sim/lessons/play/merged_answers.h"
-#include "sim/picture/scene/library_groups.h"
+#include "sim/pages/page_json.h"
+#include "sim/screen/course/glossary_page.h"
 #include "sim/session/library.h"
 
 #include <algorithm>
@@ -23,82 +22,69 @@ Result<const lesson::Lesson*> Catalog::find(const std::string& id) {
     return std::unexpected(context_.say("This site has no lesson \"{}\".", id.substr(0, 80)));
 }
 
-Json Catalog::cards(const std::vector<std::string>& ids) {
-    Json all = Json::array();
-    for (const std::string& id : ids)
-        if (const lesson::Lesson* one = library().find(id))
-            all.push_back({{"id", id},
-                           {"title", one->title.in(context_.say.language())},
-                           {"question", one->question.in(context_.say.language())},
-                           {"minutes", one->minutes},
-                           {"isLab", one->lab.has_value()},
-                           {"step", progress_.step_reached(id)},
-                           {"hasFailed", progress_.has_failed(id)},
-                           {"isFinished", progress_.finished(id)}});
-    return all;
+Json Catalog::course(const Json& request) {
+    const ui::Action action = action_of(request);
+    if (action.verb == ui::Verb::none) course_.perform({ui::Verb::find}, progress_);
+    Json reply;
+    if (course_.perform(action, progress_) && action.verb != ui::Verb::find)
+        reply["answers"] = progress_.to_json();
+    reply["page"] = page_json(course_.describe(library(), progress_, context_.say));
+    return reply;
 }
 
-Json Catalog::course() {
+Json Catalog::glossary(const Json& request) {
+    return {{"page", page_json(ui::glossary_page(library().glossary, action_of(request).value, {},
+                                                 context_.say))}};
+}
+
+Reply Catalog::term(const std::string& id) {
+    const lesson::Term* found = library().glossary.find(id);
+    if (found == nullptr) return std::unexpected(context_.say("Nothing matches your search."));
     const std::string& language = context_.say.language();
-    const lesson::Course& whole = library().course;
-    Json tracks = Json::array(), modules = Json::array();
-    for (const lesson::Track& track : whole.tracks)
-        tracks.push_back({{"id", track.id},
-                          {"title", track.title.in(language)},
-                          {"summary", track.summary.in(language)},
-                          {"minutes", lesson::schedule_of(library(), track.id).back()},
-                          {"isChosen", &track == lesson::shown_track(whole, progress_.track)}});
-    const std::vector<std::int32_t> starts = lesson::schedule_of(library(), progress_.track);
-    for (const lesson::Module& module : lesson::modules_of(whole, progress_.track))
-        modules.push_back({{"title", module.title.in(language)},
-                           {"question", module.question.in(language)},
-                           {"lessons", cards(module.lessons)},
-                           {"further", cards(module.further)},
-                           {"labs", cards(module.labs)},
-                           {"discuss", module.discuss.in(language)},
-                           {"from", starts[modules.size()]},
-                           {"to", starts[modules.size() + 1]}});
-    return {{"tracks", tracks},
-            {"modules", modules},
-            {"all", cards(lesson::ids_in(whole.modules))},
-            {"marks", progress_.summary(language)},
-            {"name", progress_.name},
-            {"student", progress_.student}};
+    return Json{{"tell", {{"title", found->name(language)}, {"text", found->text(language)}}}};
 }
 
-Json Catalog::search(const std::string& text) {
-    constexpr std::size_t question_bytes_max = 1000;
-    if (!index_) index_ = lesson::index_of(library());
-    return {{"lessons", index_->find(text.substr(0, question_bytes_max))}};
+Json Catalog::scenarios(const Json& request) {
+    if (!scenarios_.has_cards())
+        scenarios_.set_cards(ui::read_library_cards(context_.working(msg("Loading the library…"))));
+    scenarios_.perform(action_of(request));
+    const auto recent = request.value("recent", std::vector<std::string>{});
+    return {{"page", page_json(scenarios_.describe(library().glossary, recent, context_.say))}};
 }
 
-Json Catalog::glossary() {
-    Json terms = Json::array();
-    for (const lesson::Term& term : library().glossary.terms)
-        terms.push_back({{"id", term.id},
-                         {"name", term.name(context_.say.language())},
-                         {"text", term.text(context_.say.language())}});
-    return {{"terms", std::move(terms)}};
-}
-
-Json Catalog::scenarios() {
-    const std::string& language = context_.say.language();
-    if (scenarios_.empty()) {
-        const auto go_on = context_.working(msg("Loading the library…"));
-        for (const LibraryEntry& entry : list_library(library_folder()))
-            if (auto loaded = scenario::load_file(entry.path); go_on() && loaded)
-                scenarios_.push_back(std::move(*loaded));
-        std::ranges::stable_sort(scenarios_, {}, [](const scenario::Scenario& one) {
-            return scene::rank_of_group(one.group);
-        });
+Json Catalog::audit(const Json& request) {
+    const auto files_in = [&](const char* key) {
+        ui::AuditPage::Files files;
+        for (const Json& file : request.value(key, Json::array()))
+            files.push_back({file.at("name"), file.at("text")});
+        return files;
+    };
+    if (request.contains("files")) audit_.set_files(files_in("files"));
+    for (config_files::Source& file : files_in("added"))
+        audit_.add_file(std::move(file), context_.say);
+    const ui::Action action = action_of(request);
+    audit_.perform(action, context_.say);
+    if (action.verb == ui::Verb::start_search)
+        audit_.finish(audit_.start(1, context_.say)([&](double done, std::uint64_t runs) {
+            context_.host.on_progress(done, context_.say("Auditing: {} runs so far", runs));
+            return true;
+        }));
+    Json reply{{"page", page_json(audit_.describe(std::nullopt, context_.say))}};
+    if (!request.contains("files") || request.contains("added") ||
+        action.verb == ui::Verb::paste_file || action.verb == ui::Verb::remove_file) {
+        Json& files = reply["files"] = Json::array();
+        for (const config_files::Source& file : audit_.files())
+            files.push_back({{"name", file.path}, {"text", file.bytes}});
     }
-    Json cards = Json::array();
-    for (const scenario::Scenario& one : scenarios_)
-        cards.push_back({{"id", one.id},
-                         {"title", one.title.in(language)},
-                         {"summary", one.summary.in(language)},
-                         {"group", scene::name_of_group(one.group, language)}});
-    return {{"scenarios", std::move(cards)}};
+    const ui::AuditPage::Report* report = audit_.report();
+    if (report != nullptr && action.verb == ui::Verb::save_report)
+        reply["download"] = {{"name", "audit.html"}, {"text", report->html}};
+    if (report != nullptr && action.verb == ui::Verb::watch &&
+        action.number() < report->replays.size()) {
+        const audit::Replay& replay = report->replays[action.number()];
+        reply["go"] = {{"text", replay.text}, {"check", replay.check}};
+    }
+    return reply;
 }
 
 Reply Catalog::answers(const Json& request) {
@@ -115,10 +101,8 @@ Reply Catalog::answers(const Json& request) {
         progress_ = std::move(*merged);
     }
     if (request.value("startsAfresh", false)) progress_ = {.track = progress_.track};
-    progress_.name = request.value("name", progress_.name);
     progress_.student = request.value("student", progress_.student);
-    progress_.track = request.value("track", progress_.track);
-    return Json{{"text", progress_.to_json()}};
+    return Json{{"text", progress_.to_json()}, {"name", progress_.name}};
 }
 
 std::string Catalog::note(const lesson::LessonPlayer& player) {

@@ -1,11 +1,13 @@
 #pragma once
-// What the site offers: the course with the student's progress, the glossary and the library. Each
-// is read when it is first needed, so the sandbox starts without them.
+// The pages without a stage: the course with the student's progress, the glossary, the library and
+// the audit. Each is read when it is first needed, so the sandbox starts without them.
 
 #include "sim/lessons/model/load.h"
 #include "sim/lessons/play/progress.h"
-#include "sim/lessons/play/search_index.h"
 #include "sim/pages/page.h"
+#include "sim/screen/audit/audit_page.h"
+#include "sim/screen/course/course_page.h"
+#include "sim/screen/course/library_page.h"
 
 #include <map>
 #include <optional>
@@ -19,13 +21,20 @@ public:
 
     const lesson::Library& library();
     Result<const lesson::Lesson*> find(const std::string& id);
-    Json course();
-    Json search(const std::string& text);
-    Json glossary();
-    Json scenarios();
+    // Each does the request's `action`, and returns its `page`.
+    Json course(const Json& request);
+    Json glossary(const Json& request);
+    /// The request has the titles of the `recent` documents.
+    Json scenarios(const Json& request);
+    /// The request has the `files`, each with a `name` and a `text`, because they must outlive the
+    /// engine. It may have `added` ones. The reply has the files if they are now other ones.
+    Json audit(const Json& request);
 
-    /// Takes `text`, a progress file, and `name`, `student` and `track`, if the request has them.
-    /// Returns the file.
+    /// The name and the definition of a term.
+    Reply term(const std::string& id);
+
+    /// Takes `text`, a progress file, or `saved`, `startsAfresh` or `student`, if the request has
+    /// them. Returns the file.
     Reply answers(const Json& request);
     /// Adds what the student has done, and returns the file. A first answer is never replaced.
     std::string note(const lesson::LessonPlayer& player);
@@ -33,12 +42,11 @@ public:
     const lesson::Progress& progress() const { return progress_; }
 
 private:
-    Json cards(const std::vector<std::string>& ids);
-
     const Context& context_;
     std::optional<lesson::Library> library_;
-    std::optional<lesson::SearchIndex> index_;
-    std::vector<scenario::Scenario> scenarios_;
+    ui::CoursePage course_;
+    ui::LibraryPage scenarios_;
+    ui::AuditPage audit_;
     lesson::Progress progress_;
 };
 

@@ -3,32 +3,14 @@
 #include "sim/pages/page_json.h"
 #include "sim/pages/run_files.h"
 #include "sim/screen/document/completion.h"
+#include "sim/screen/document/draft_page.h"
 #include "sim/screen/document/saved_moment.h"
-#include "sim/screen/document/settings_form.h"
 
 #include <algorithm>
 
 namespace brokerscope::sim::web {
 
 namespace {
-
-Json form_json(const SettingsForm& form) {
-    Json sections = Json::array();
-    for (const SettingSection& section : form.sections) {
-        Json fields = Json::array();
-        for (const SettingField& one : section.fields)
-            fields.push_back({{"name", one.name},
-                              {"path", one.path},
-                              {"value", one.value},
-                              {"fallback", one.fallback},
-                              {"meaning", one.meaning},
-                              {"choices", one.choices}});
-        sections.push_back({{"title", section.title},
-                            {"removal", section.removal},
-                            {"fields", std::move(fields)}});
-    }
-    return {{"sections", std::move(sections)}, {"omitted", form.omitted}};
-}
 
 Json completions_json(const std::string& before, std::string_view language) {
     const Completions found = completions_after(before, language);
@@ -62,41 +44,38 @@ std::vector<DocumentError> DocumentCommands::rerun(const RunDocument& wanted,
     return {};
 }
 
-Reply DocumentCommands::rerun_or_refuse(const std::expected<RunDocument, std::string>& wanted,
-                                        const std::string& name) {
-    if (!wanted) return std::unexpected(without_scratch(wanted.error(), context_));
-    const std::vector<DocumentError> errors = rerun(*wanted, name);
+Reply DocumentCommands::rerun_or_refuse(const RunDocument& wanted, const std::string& name) {
+    const std::vector<DocumentError> errors = rerun(wanted, name);
     if (!errors.empty()) return std::unexpected(without_scratch(errors.front().message, context_));
     return Json::object();
 }
 
-std::optional<Reply> DocumentCommands::on_text(std::string_view name, const Json& request,
-                                               RunDocument document) {
-    if (name == "settings")
-        return form_json(
-            settings_form(document, request.value("filter", ""), context_.say.language()));
-    if (name == "set") {
-        const std::string setting = request.at("setting");
-        return rerun_or_refuse(with_setting(document, setting), setting);
+Json DocumentCommands::settings(const ui::Action& action, RunDocument document) {
+    if (action.verb == ui::Verb::none) settings_.refusal.clear();
+    if (auto change = change_by(action, document, settings_, context_.say)) {
+        const Reply ran = rerun_or_refuse(change->document, change->name);
+        if (ran) document = std::move(change->document);
+        settings_.refusal = ran.error_or("");
     }
-    if (name == "add") {
-        const auto part = static_cast<NewPart>(std::clamp<int>(request.at("part"), 0, 2));
-        return rerun_or_refuse(
-            with_new_part(document, part, request.value("name", ""), context_.say.language()),
-            fmt::to_string(screen_.branches().all().size()));
+    settings_.refusal = without_scratch(settings_.refusal, context_);
+    return {{"page", page_json(settings_page(document, settings_, context_.say))}};
+}
+
+Json DocumentCommands::edit(const std::string& text, bool runs, RunDocument document) {
+    const bool is_new = std::exchange(document.text, text) != text;
+    std::vector<DocumentError> errors =
+        runs && is_new
+            ? rerun(document, "edited")
+            : load(document, context_.say.language()).error_or(std::vector<DocumentError>{});
+    Json places = Json::array();
+    for (DocumentError& error : errors) {
+        error.message = without_scratch(error.message, context_);
+        places.push_back(
+            {{"line", error.line}, {"column", error.column}, {"message", error.message}});
     }
-    if (name == "leave-view")
-        return rerun_or_refuse(document.subject != nullptr ? *document.subject : document, "yours");
-    document.text = request.at("text");
-    const auto mistakes = [&] {
-        return load(document, context_.say.language()).error_or(std::vector<DocumentError>{});
-    };
-    Json errors = Json::array();
-    for (const DocumentError& error : name == "check" ? mistakes() : rerun(document, "edited"))
-        errors.push_back({{"line", error.line},
-                          {"column", error.column},
-                          {"message", without_scratch(error.message, context_)}});
-    return Json{{"errors", std::move(errors)}};
+    const ui::DraftState state{
+        .errors = errors, .actions = document.actions, .is_waiting = is_new && !runs};
+    return {{"errors", std::move(places)}, {"page", page_json(draft_page(state, context_.say))}};
 }
 
 std::string DocumentCommands::searched_text() const {
@@ -167,14 +146,18 @@ std::optional<Reply> DocumentCommands::command(std::string_view name, const Json
     if (name == "prolong" && !screen_.recording()->was_served()) {
         const Position at = screen_.playhead().position();
         const Continuation longer = continuation_of(*screen_.recording(), at.time, at.event);
-        return rerun_or_refuse(RunDocument{.text = longer.text}, "longer");
+        return rerun_or_refuse(prolonged(screen_.branches().current().document.get(), longer.text),
+                               "longer");
     }
-    if (name != "settings" && name != "set" && name != "add" && name != "edit" && name != "check" &&
-        name != "leave-view")
+    if (name != "settings" && name != "edit" && name != "check" && name != "leave-view")
         return on_search(name, request);
     auto document = whole();
     if (!document) return std::unexpected(context_.say("A trace cannot be edited."));
-    return on_text(name, request, *std::move(document));
+    if (name == "settings") return settings(action_of(request), *std::move(document));
+    if (name == "leave-view")
+        return rerun_or_refuse(document->subject != nullptr ? *document->subject : *document,
+                               "yours");
+    return edit(request.at("text"), name == "edit", *std::move(document));
 }
 
 }  // namespace brokerscope::sim::web

@@ -3,6 +3,7 @@
 // faults.
 
 #include "sim/pages/run_screen.h"
+#include "sim/screen/document/settings_page.h"
 #include "sim/screen/search/search_page.h"
 
 namespace brokerscope::sim::web {
@@ -20,18 +21,19 @@ public:
     std::string portable_text() const;
 
 private:
-    std::optional<Reply> on_text(std::string_view name, const Json& request, RunDocument document);
+    Json settings(const ui::Action& action, RunDocument document);
+    Json edit(const std::string& text, bool runs, RunDocument document);
     std::optional<Reply> on_search(std::string_view name, const Json& request);
     void start_search();
     Reply open_minimized(std::uint64_t seed);
     std::string searched_text() const;
     /// Makes it the current branch, and stays at the same time.
     std::vector<DocumentError> rerun(const RunDocument& wanted, const std::string& name);
-    Reply rerun_or_refuse(const std::expected<RunDocument, std::string>& wanted,
-                          const std::string& name);
+    Reply rerun_or_refuse(const RunDocument& wanted, const std::string& name);
 
     RunScreen& screen_;
     const Context& context_;
+    ui::SettingsState settings_;
     std::optional<RunSearch> search_;
     ui::SearchState search_state_;
     std::optional<std::string> searched_;  // the text of the latest search

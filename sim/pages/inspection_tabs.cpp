@@ -33,6 +33,13 @@ bool InspectionTabs::command(std::string_view name, const Json& request) {
     return action && inspection_.perform(*action, run);
 }
 
+void InspectionTabs::show_again(std::string_view shown) {
+    inspection_.inspector.select(word_in(shown, "selected"));
+    inspection_.followed.follow(word_in(shown, "follows"), screen_.playhead());
+    const std::string tab = word_in(shown, "tab");
+    open_ = tab == "inspector" || tab == "follow" || tab == "events" ? tab : "";
+}
+
 void InspectionTabs::mark_stage() {
     inspection_.followed.move_to(screen_.playhead());
     Viewer::EntityIds selected;

@@ -14,6 +14,9 @@ public:
     /// False: the command is not for these tabs. While one is open, a press on an object of the
     /// stage is, and selects it.
     bool command(std::string_view name, const Json& request);
+    /// The open tab, the selection and the followed record as words for a link, and back.
+    std::string shown() const { return inspection_.shown() + " tab=" + open_; }
+    void show_again(std::string_view shown);
     /// Highlights the selection and the followed record. Call it before the frame is drawn.
     void mark_stage();
     /// Adds the open tab and its page to a frame's state, unless that is too soon after the last.

@@ -4,7 +4,6 @@
 #include "sim/pages/catalog.h"
 #include "sim/pages/lesson_page.h"
 #include "sim/pages/picture_json.h"
-#include "sim/pages/reports.h"
 #include "sim/pages/run_page.h"
 #include "sim/pages/sandbox_page.h"
 #include "sim/pages/slides.h"
@@ -47,12 +46,12 @@ private:
     Reply answer(const std::string& name, const Json& request) {
         if (name == "look") return look(request);
         if (name == "open") return open(request.at("place"));
-        if (name == "course") return catalog_.course();
-        if (name == "search") return catalog_.search(request.value("text", ""));
-        if (name == "library") return catalog_.scenarios();
-        if (name == "glossary") return catalog_.glossary();
+        if (name == "course") return catalog_.course(request);
+        if (name == "library") return catalog_.scenarios(request);
+        if (name == "glossary") return catalog_.glossary(request);
+        if (name == "open-glossary") return catalog_.term(request.value("value", ""));
         if (name == "answers") return catalog_.answers(request);
-        if (name == "audit") return audit_files(request, context_);
+        if (name == "audit") return catalog_.audit(request);
         if (page_ == nullptr) return unknown_command(name);
         if (name == "place") return page_->place();
         if (name == "slide-warning") return Json{{"text", page_->slide_warning()}};

@@ -5,11 +5,13 @@
 #include "sim/lessons/play/controller.h"
 #include "sim/lessons/play/practice.h"
 #include "sim/lessons/play/steering.h"
-#include "sim/pages/lesson_json.h"
+#include "sim/pages/page_json.h"
 #include "sim/pages/run_files.h"
 #include "sim/pages/run_screen.h"
+#include "sim/screen/lesson/step_page.h"
 
 #include <algorithm>
+#include <array>
 
 namespace brokerscope::sim::web {
 
@@ -63,9 +65,6 @@ public:
             play_slide();
         } else if (entity == "button:play" && !player().finished()) {
             controller_->toggle_play();
-        } else if (name == "hint") {
-            player().hint();
-            on_lesson_changed();
         } else if (!screen_.viewer().is_aiming() && controller_->press(entity)) {
             return Json::object();
         } else if (auto reply = screen_.command(name, request)) {
@@ -146,30 +145,12 @@ private:
     }
 
     Result<void> change(std::string_view name, const Json& request) {
-        if (name == "set") return set(request.at("setting"), request.at("value"));
-        if (name == "practice" && !player().lesson().lab) return practice();
-        if (name == "next" || name == "skip")
+        const std::optional<ui::Action> action = action_in(name, request);
+        if (!action) return unknown_command(name);
+        if (action->verb == ui::Verb::practice && !player().lesson().lab) return practice();
+        if (action->verb == ui::Verb::next || action->verb == ui::Verb::skip)
             if (auto ready = prepare_next_step(); !ready) return ready;
-        if (name == "next") {
-            player().go_on();
-        } else if (name == "back") {
-            player().back();
-        } else if (name == "answer") {
-            player().answer(request.at("chosen"));
-        } else if (name == "number") {
-            constexpr std::int64_t most = 1'000'000'000'000'000;
-            player().number(std::clamp<std::int64_t>(request.at("value"), -most, most));
-        } else if (name == "skip") {
-            player().leave_challenge();
-        } else if (name == "restart") {
-            player().return_to_lesson();
-        } else if (name == "impossible") {
-            controller_->claim_impossible(context_.say.language());
-            return {};
-        } else {
-            return unknown_command(name);
-        }
-        controller_->update();
+        if (input_.perform(*action, *controller_, context_.say.language())) on_lesson_changed();
         return {};
     }
 
@@ -192,26 +173,11 @@ private:
         if (round_ == 0 && !context_.is_slide)
             player().recall(catalog_.progress().records_of(prepared->lesson));
         views_.reset();
+        input_ = {};
         controller_->update();
     }
 
     lesson::LessonPlayer& player() const { return controller_->player(); }
-
-    Result<void> set(std::size_t setting, std::size_t value) {
-        const lesson::Try* challenge = player().challenge();
-        if (player().phase() != Phase::trying || setting >= challenge->settings.size() ||
-            value >= challenge->settings[setting].values.size())
-            return std::unexpected(context_.say("This step has no such setting."));
-        const lesson::SettingChoice& choice = challenge->settings[setting];
-        std::vector<std::string> sets = player().chosen_settings();
-        // Where only one setting may change, another choice takes the first one back.
-        std::erase_if(sets, [&](const std::string& one) {
-            return challenge->acts_max == 1 || one.starts_with(choice.path + "=");
-        });
-        if (value > 0) sets.push_back(choice.path + "=" + choice.values[value]);
-        controller_->choose_settings(std::move(sets));
-        return {};
-    }
 
     Result<void> practice() {
         const auto prepared = lesson::practise(*original_, round_ + 1,
@@ -273,10 +239,21 @@ private:
         screen_.set_future(player().finished() ? Future::shown
                            : screen.tries      ? Future::faults
                                                : Future::hidden);
-        Json& json = news_["lesson"] =
-            lesson_json(screen, {*screen_.recording(), screen_.playhead().view()}, context_);
-        const lesson::Lesson* next = library.next(player().lesson().id, catalog_.progress().track);
-        if (next != nullptr) json["next"] = {{"id", next->id}, {"title", next->title.in(language)}};
+        input_.follow(player());
+        const ui::Block page = ui::step_page(
+            screen, {*screen_.recording(), screen_.playhead().view()}, library.glossary, input_,
+            {.is_practice = round_ > 0,
+             .next = library.next(player().lesson().id, catalog_.progress().track)},
+            context_.say);
+        constexpr std::array phases{"asking", "going", "told", "trying", "finished"};
+        Json& json =
+            news_["lesson"] = {{"page", page_json(page)},
+                               {"title", screen.title},
+                               {"step", screen.step},
+                               {"phase", phases.at(std::to_underlying(screen.phase))},
+                               {"asksToPoint", screen.phase == Phase::asking &&
+                                                   screen.kind == lesson::QuestionKind::point},
+                               {"takesActions", !screen.allowed.empty()}};
         news_["place"] = place();
         if (const auto& lab = player().lesson().lab) json["student"] = lab->student;
         if (round_ == 0 && !context_.is_slide) news_["answers"] = catalog_.note(player());
@@ -289,6 +266,7 @@ private:
     Prepared original_;
     std::unique_ptr<lesson::LessonController> controller_;
     RunScreen screen_;
+    ui::LessonInput input_;
     std::string error_;
     std::uint64_t round_ = 0;  // of practice; 0: the lesson itself
     std::optional<std::vector<std::string>> views_;

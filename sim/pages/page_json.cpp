@@ -9,41 +9,27 @@ namespace brokerscope::sim::web {
 namespace {
 
 // Each is in the order of its enum.
-constexpr auto verb_names = std::to_array<std::string_view>({"",
-                                                             "seek",
-                                                             "select",
-                                                             "select-back",
-                                                             "select-forward",
-                                                             "follow",
-                                                             "filter-events",
-                                                             "show-idle",
-                                                             "reveal",
-                                                             "select-row",
-                                                             "examine-row",
-                                                             "open-scenario",
-                                                             "explain",
-                                                             "open-problem",
-                                                             "ask-about-record",
-                                                             "go-to-step",
-                                                             "apply-fix",
-                                                             "compare-fix",
-                                                             "find-fix",
-                                                             "cancel-diagnosis",
-                                                             "play-from-start",
-                                                             "prolong",
-                                                             "open-search",
-                                                             "set-guarantee",
-                                                             "set-faults",
-                                                             "start-search",
-                                                             "stop-search",
-                                                             "minimize",
-                                                             "leave-view"});
-constexpr auto kind_names = std::to_array<std::string_view>(
-    {"column", "row", "grid", "card", "text", "button", "fold", "entry", "choice", "progress",
-     "field", "filter", "toggle", "table", "article"});
+// clang-format off
+constexpr auto verb_names = std::to_array<std::string_view>({
+    "", "seek", "select", "select-back", "select-forward", "follow", "filter-events", "show-idle",
+    "reveal", "select-row", "examine-row", "explain", "open-problem", "ask-about-record",
+    "go-to-step", "apply-fix", "compare-fix", "find-fix", "cancel-diagnosis", "play-from-start",
+    "prolong", "open-search", "set-guarantee", "set-faults", "start-search", "stop-search",
+    "minimize", "leave-view", "edit-file", "name-file", "remove-file", "paste-file",
+    "choose-files", "set-client", "save-report", "watch", "find", "set", "set-name", "add-part",
+    "go-to-mistake", "run-draft", "discard-draft", "edit-text", "open-scenario", "open-recent",
+    "choose-concept", "open-course", "open-lesson", "open-glossary", "choose-track", "unfold",
+    "set-student", "save-answers", "start-afresh", "next", "back", "hint", "answer",
+    "enter-number", "count-votes", "submit", "start-over", "skip", "claim-impossible",
+    "stop-claim", "practice", "close"});
+constexpr auto kind_names = std::to_array<std::string_view>({
+    "column", "row", "list", "grid", "tiles", "card", "tile", "text", "button", "fold", "entry",
+    "answer", "choice", "progress", "field", "setting", "filter", "number", "editor", "toggle",
+    "picture", "report", "table", "article"});
+// clang-format on
 constexpr auto style_names =
-    std::to_array<std::string_view>({"plain", "tree", "matrix", "log", "history"});
-static_assert(verb_names.size() == std::to_underlying(ui::Verb::leave_view) + 1);
+    std::to_array<std::string_view>({"plain", "tree", "matrix", "figures", "log", "history"});
+static_assert(verb_names.size() == std::to_underlying(ui::Verb::close) + 1);
 static_assert(kind_names.size() == std::to_underlying(ui::Block::Kind::article) + 1);
 static_assert(style_names.size() == std::to_underlying(ui::Table::Style::history) + 1);
 
@@ -57,6 +43,7 @@ void put_action(Json& json, const ui::Action& action) {
     Json& request = json["action"];
     put_text(request, "do", verb_names.at(std::to_underlying(action.verb)));
     put_text(request, "value", action.value);
+    put_text(request, "target", action.target);
 }
 
 Json row_json(const ui::Row& row) {
@@ -98,15 +85,21 @@ Json page_json(const ui::Block& block) {
     if (block.is_on) json["isOn"] = true;
     if (!block.is_enabled) json["isDisabled"] = true;
     if (block.kind == ui::Block::Kind::table) put_table(json, block.table);
-    for (const ui::Block& part : block.parts) json["parts"].push_back(page_json(part));
+    for (const ui::Block& part : block.parts)
+        if (part.kind != ui::Block::Kind::picture) json["parts"].push_back(page_json(part));
     return json;
+}
+
+ui::Action action_of(const Json& request) {
+    const Json action = request.value("action", Json::object());
+    return action_in(action.value("do", ""), action).value_or(ui::Action{});
 }
 
 std::optional<ui::Action> action_in(std::string_view name, const Json& request) {
     const auto found = std::ranges::find(verb_names, name);
     if (found == verb_names.end()) return std::nullopt;
-    return ui::Action{static_cast<ui::Verb>(found - verb_names.begin()),
-                      request.value("value", "")};
+    return ui::Action{static_cast<ui::Verb>(found - verb_names.begin()), request.value("value", ""),
+                      request.value("target", "")};
 }
 
 }  // namespace brokerscope::sim::web

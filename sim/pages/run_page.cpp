@@ -115,6 +115,11 @@ public:
                 source_.id.empty() ? source_.text : source_.id;
         }
         if (!variant.empty()) place["variant"] = variant;
+        if (const Reel* beside = screen_.beside()) {
+            place["beside"] = beside->recording().save();
+            place["title"] = screen_.titles()[0];
+            place["besideTitle"] = screen_.titles()[1];
+        }
         if (document == nullptr || document->subject == nullptr) return place;
         const RunDocument& own = *document->subject;
         place["subject"] = portable_text(own);
@@ -122,22 +127,13 @@ public:
         return place;
     }
 
-    /// The problem, the comparison and the picture that `shown` has listed.
+    /// The problem, the tab and the picture that `shown` has listed.
     void show_again(const std::string& words) {
-        const auto value_of = [&](const std::string& key) {
-            const std::size_t at = words.find(" " + key + "=");
-            const std::size_t from = at + key.size() + 2;
-            return at == std::string::npos ? "" : words.substr(from, words.find(' ', from) - from);
-        };
-        const std::int64_t problem = scenario::parse_integer(value_of("problem")).value_or(-1);
-        if (problem >= 0 && problem < std::ssize(problems().list()) && !context_.is_slide) {
-            choose(static_cast<std::size_t>(problem), value_of("about"));
-            if (value_of("compares") == "fix") {
-                diagnose_chosen();
-                run_fix(true);
-                screen_.playhead().pause();
-            }
-        }
+        const std::int64_t problem =
+            scenario::parse_integer(word_in(words, "problem")).value_or(-1);
+        if (problem >= 0 && problem < std::ssize(problems().list()) && !context_.is_slide)
+            choose(static_cast<std::size_t>(problem), word_in(words, "about"));
+        if (!context_.is_slide) tabs_.show_again(words);
         screen_.viewer().show_again(words);
     }
 
@@ -146,10 +142,9 @@ public:
 
 private:
     std::string shown() {
-        std::string words = screen_.viewer().shown();
+        std::string words = screen_.viewer().shown() + tabs_.shown();
         if (const std::optional<std::size_t> chosen = problems().chosen())
-            words += fmt::format(" problem={} about={}{}", *chosen, problems().record(),
-                                 screen_.beside() != nullptr ? " compares=fix" : "");
+            words += fmt::format(" problem={} about={}", *chosen, problems().record());
         return words;
     }
 
@@ -347,6 +342,13 @@ Result<std::unique_ptr<Page>> open_run(const Source& source, const Json& place,
     if (place.contains("subject"))
         page->screen().branches().set_document(as_view_of(
             {.text = place.at("subject"), .variant = place.value("subjectVariant", "")}, own.text));
+    if (place.contains("beside")) {
+        auto other = scenario::load(place.at("beside").get<std::string>(), own.path);
+        if (!other) return std::unexpected(message_of(other.error(), context));
+        page->screen().compare_with(
+            Recording::make(*std::move(other), {}, context.working(msg("Simulating…"))),
+            place.value("title", ""), place.value("besideTitle", ""));
+    }
     if (place.contains("shows")) page->show_again(place.at("shows"));
     if (from)
         page->screen().viewer().resume(page->screen().playhead(), *from);

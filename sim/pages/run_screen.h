@@ -49,6 +49,7 @@ public:
     void rewrite(RecordingPtr recording, RunDocument document, std::string name);
     /// Null ends the comparison. The caller moves `beside()`.
     void compare_with(const RecordingPtr& recording, std::string first, std::string second);
+    const std::array<std::string, 2>& titles() const { return titles_; }
     Reel* beside() { return beside_.get(); }
 
     void set_future(Future future) { future_ = future; }

@@ -1,5 +1,6 @@
 #include "sim/pages/sandbox_page.h"
 
+#include "sim/pages/page_json.h"
 #include "sim/screen/sandbox/model/saved_sandbox.h"
 #include "sim/screen/sandbox/model/script_json.h"
 #include "sim/screen/sandbox/screen/screen.h"
@@ -34,6 +35,10 @@ public:
     Reply command(std::string_view name, const Json& request) override {
         if (name == "press") return press(request.at("entity"), request.value("across", 0.5));
         if (name == "document") return as_document({{"opens", "edit"}});
+        if (name == "settings") {
+            built_.edit_settings(action_of(request), context_.say.language());
+            return Json{{"page", page_json(built_.settings_page(context_.say.language()))}};
+        }
         if (name == "enter" && asks_for_value_)
             built_.set_value(request.at("text"));
         else if (name == "enter")
@@ -78,9 +83,6 @@ private:
             }
             case sandbox::Request::search: search(); break;
             case sandbox::Request::choose: return menu();
-            case sandbox::Request::list_faults:
-                return as_document(
-                    {{"actionsOf", "node:" + built_.menu(context_.say.language()).title}});
             case sandbox::Request::stop_work:
             case sandbox::Request::none: break;
         }

@@ -23,7 +23,7 @@ await runTests(site, {
       const acks = page.getByLabel('Producer cashier: acks')
       await acks.fill('some')
       await acks.press('Enter')
-      await page.getByRole('alert').filter({ hasText: 'acks' }).waitFor()
+      await page.locator('[data-id=refusal]', { hasText: 'acks' }).waitFor()
       await acks.fill('all')
       await acks.press('Enter')
       await lost(page, 0)
@@ -84,7 +84,7 @@ await runTests(site, {
       await entity(page, 'node:billing').waitFor()
     }),
 
-  'a generated text does not replace the one with comments': () =>
+  'a cluster that keeps running keeps its comments': () =>
     site.visit('#text=' + zlib.deflateRawSync(`# Mine.
 scenario: calm
 title: Calm
@@ -95,8 +95,9 @@ expect: {}`).toString('base64url'), laptop, async page => {
       const before = page.url()
       await button(page, 'Keep the cluster running').click()
       await page.waitForURL(url => url.href !== before)
-      await page.goBack()
-      assert.equal(page.url(), before)
+      await button(page, 'Edit').click()
+      await button(page, 'Text').click()
+      await page.locator('.cm-line', { hasText: '# Mine.' }).waitFor()
     }),
 
   'a record is found by its value, on a phone too': () => site.visit(link, phone, async page => {

@@ -101,9 +101,9 @@ await runTests(site, {
 
   'a teacher\'s lesson is published, and opens when dropped': () =>
     site.visit('#course', desktop, async page => {
-      await page.locator('a.card').first().waitFor()
-      assert.equal(await page.locator('a.card').count(), 2)
-      await page.locator('a.card').first().click()
+      await page.locator('a[data-id^=lesson-]').first().waitFor()
+      assert.equal(await page.locator('a[data-id^=lesson-]').count(), 2)
+      await page.locator('a[data-id^=lesson-]').first().click()
       await page.getByText('Step 1 of').waitFor()
       assert.match(page.url(), /#lesson=mine$/)
       await drop(page, 'other.yaml', lesson.replaceAll(/^( *title:).*$/gm, `$1 "${markup}"`))

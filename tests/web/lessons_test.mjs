@@ -10,7 +10,7 @@ import {
 const site = await startSite()
 const state = page => page.locator('main.lesson[data-phase]').evaluate(main =>
   ({ ...main.dataset, text: main.querySelector('.panel').textContent }))
-const click = (page, name) => page.locator('.buttons').getByRole('button', { name }).click()
+const click = (page, name) => page.locator('.panel').getByRole('button', { name }).click()
 
 const hasFullStage = (page, least) => page.evaluate(async height => {
   for (let frame = 0; frame < 10; ++frame) {
@@ -22,9 +22,9 @@ const hasFullStage = (page, least) => page.evaluate(async height => {
 
 /** Any answer will do: a lesson continues after a wrong one. */
 async function answer(page) {
-  if (await page.locator('.answer').count() > 0) {
-    await page.locator('.answer').first().click()
-    if (await page.locator('.buttons .primary', { hasText: 'Submit' }).count() === 0) return
+  if (await page.locator('.is-answer').count() > 0) {
+    await page.locator('.is-answer').first().click()
+    if (await page.locator('.panel .primary', { hasText: 'Submit' }).count() === 0) return
     await page.keyboard.press('PageDown')
   } else if (await page.locator('input[type=number]').count() > 0) {
     await page.locator('input[type=number]').fill('3')
@@ -61,7 +61,7 @@ async function play(page, name, solve = claimImpossible) {
     assert.deepEqual(await page.locator('dialog .error').allTextContents(), [])
   }
   assert.ok(told > 0)
-  assert.notEqual(await page.locator('.caption').textContent(), '', 'there is no takeaway')
+  assert.notEqual(await page.locator('.caption').first().textContent(), '', 'there is no takeaway')
   await shoot(page, `${name}-finished`)
 }
 
@@ -88,7 +88,7 @@ const playNamed = () => site.visit('#course', desktop, async page => {
   const failed = []
   for (const id of named) {
     await page.evaluate(() => { location.hash = 'glossary' })
-    await page.locator('dl').waitFor()
+    await page.locator('.glossary').waitFor()
     await page.evaluate(lesson => { location.hash = `lesson=${lesson}` }, id)
     const error = await play(page, id).catch(String)
     console.log(`        ${id}: ${error ?? 'finished'}`)
@@ -112,7 +112,7 @@ await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed
       await play(page, 'once', () => (challenges++ === 0 ? dropResponse : claimImpossible)(page))
       await page.getByRole('link', { name: 'Course' }).click()
       await page.getByRole('searchbox').fill('duplicate after a retry')
-      await page.locator('section', { hasText: /^Lessons/ }).getByText('finished').waitFor()
+      await page.locator('[data-id=found]').getByText('finished').waitFor()
       await shoot(page, 'course-search')
       await page.getByLabel('Your name').fill('Ada')
       const file = await download(page, () => button(page, 'Save my answers').click())

@@ -14,7 +14,7 @@ if (!fs.existsSync(gui)) {
   console.log('Skipped: the GUI is not built. Run ./dev test to build it.')
   process.exit(77)
 }
-const site = await startSite('once-or-twice')
+const site = await startSite()
 
 const shop = `scenario: shop
 title: Shop
@@ -25,20 +25,26 @@ expect: {}
 `
 fs.writeFileSync(path.join(scratch, 'shop.yaml'), shop)
 
-const tidy = texts => texts.map(text => text.replace(/^› /, '').trim()).filter(Boolean)
+const tidy = texts => texts.map(text => text.replace(/^› |\u200B/g, '').trim()).filter(Boolean)
 
-/** A dump lists widgets depth first, and the bar of a tab widget comes after its page. */
-function textsOfPanel(file, tabs) {
+const entities = { lt: '<', gt: '>', amp: '&', quot: '"' }
+const withoutMarkup = text => !/<[ab] /.test(text) ? text
+  : text.replace(/<[^>]*>/g, '').replace(/&(\w+);/g, (_, name) => entities[name])
+
+/** A dump lists widgets depth first. A page ends at the bar of its tab widget, or at a picture. */
+function textsOfPanel(file, first) {
   const { widgets } = JSON.parse(fs.readFileSync(path.join(scratch, file), 'utf8')).windows[0]
-  const after = widgets.slice(widgets.findIndex(({ name }) => name === tabs))
-  const panel = after.slice(0, after.findIndex(widget => widget.class === 'QTabBar'))
-  return tidy(panel.filter(({ name = '' }) => !name.startsWith('failure-'))
-    .flatMap(widget => widget.class === 'QHeaderView' ? [] : widget.rows ?? [widget.text ?? '']))
+  const after = widgets.slice(widgets.findLastIndex(({ name }) => name === first))
+  const end = after.findIndex(widget => widget.class === 'QTabBar' || widget.name === 'sandbox')
+  const isRepeated = ({ name = '', class: type }) =>
+    name.startsWith('failure-') || type === 'QHeaderView' || (type === 'QLineEdit' && !name)
+  return tidy(after.slice(0, end < 0 ? undefined : end).filter(widget => !isRepeated(widget))
+    .flatMap(widget => widget.rows ?? [withoutMarkup(widget.text ?? '')]))
 }
 
 /** In the page. */
 function textsOfBlocks(root) {
-  const leaves = 'p:not(.is-table p), button:not(td *, .is-entry), .is-entry > *, label span, input:not(label *), select, tbody tr'
+  const leaves = '.is-text, .is-button, .is-fold, :is(.is-entry, .is-answer) > *, label span, input:not(label *), textarea, select, tbody tr'
   return [...root.querySelectorAll(leaves)].map(one =>
     one.cells ? [...one.cells].map(cell => cell.textContent).join(' | ') : one.tagName === 'BUTTON' ? one.textContent : one.value ?? one.textContent)
 }
@@ -49,20 +55,20 @@ function compare(opened, address, language, steps) {
   // The window is so tall that a dump has every row.
   fs.writeFileSync(path.join(scratch, 'steps.txt'), ['resize 1400x2400', `language ${language}`, ...script].join('\n'))
   const env = { ...process.env, QT_QPA_PLATFORM: 'offscreen', BROKERSCOPE_SETTINGS_DIR: fs.mkdtempSync(path.join(scratch, 'gui-')) }
-  execFileSync(gui, [opened, '--script', 'steps.txt', '--shot', 'end.png'], { cwd: scratch, env })
+  execFileSync(gui, [...opened, '--script', 'steps.txt', '--shot', 'end.png'], { cwd: scratch, env })
   return site.visit(`?lang=${language}${address}`, desktop, async page => {
-    for (const [index, { clicks, tabs = 'sidePanel', blocks = '.problems', lines }] of steps.entries()) {
-      const expected = textsOfPanel(`${index}.json`, tabs)
+    for (const [index, { clicks, first = 'sidePanel', blocks = '.problems', lines }] of steps.entries()) {
+      const expected = textsOfPanel(`${index}.json`, first)
       assert.ok(expected.length > 3, `the GUI shows no page after: ${lines}`)
       await clicks(page)
       let found = []
       // The engine replies later, and a search takes many seconds.
-      for (const deadline = Date.now() + 150_000; Date.now() < deadline; await page.waitForTimeout(100)) {
+      for (const deadline = Date.now() + Number(process.env.TIMEOUT_MS ?? 150_000); Date.now() < deadline; await page.waitForTimeout(100)) {
         found = tidy(await page.locator(blocks).evaluate(textsOfBlocks))
         if (String(found) === String(expected)) break
       }
       assert.deepEqual(found, expected, `after: ${lines}`)
-      await shoot(page, `same-${opened}-${language}-${index}`)
+      await shoot(page, `same-${blocks.slice(1, 5)}-${language}-${index}`)
     }
   })
 }
@@ -101,15 +107,37 @@ const throughARun = [
   },
 ]
 
+const on = (first, blocks) => step => ({ first, blocks, ...step })
+const follow = (id, name) => ({
+  lines: [`click button:${id}`, 'wait idle'],
+  clicks: page => page.locator('header').getByRole('link', { name }).click(),
+})
+const type = (id, text) => ({
+  lines: [`click widget:${id}`, `type ${text}`],
+  clicks: page => page.locator(`[data-id=${id}]`).fill(text),
+})
+
 await runTests(site, {
+  'the course, the library, the audit and the settings': () => compare([], '', 'en', [
+    ...[{ lines: ['click button:edit'], clicks: page => button(page, 'Edit').click() }, type('settingFilter', 'retr')]
+      .map(on('blocks', '.settings')),
+    ...[follow('door-course', 'Course'), type('lesson-search', 'duplicate')].map(on('doors', '.course')),
+    ...[follow('door-library', 'Library'), type('library-search', 'zombie')].map(on('doors', '.library')),
+    ...[follow('door-audit', 'Audit'), type('auditText', 'acks=1')].map(on('audit', '.audit')),
+  ]),
+
+  'a lesson': () => compare(['--lesson', 'when-is-it-safe'], '#lesson=when-is-it-safe', 'en',
+    [click(), ...['goOn', 'goOn', 'answer1'].map(id => ({ ...click(id), lines: [`click button:${id}`, 'wait paused'] }))]
+      .map(on('lessonView', '.panel'))),
+
   ...Object.fromEntries(['en', 'zh'].map(language => [
     `the problems, the inspector and a record's history (${language})`,
-    () => compare('loss-acks1-crash', '#scenario=loss-acks1-crash', language, throughARun),
+    () => compare(['loss-acks1-crash'], '#scenario=loss-acks1-crash', language, throughARun),
   ])),
 
-  'the search': () => compare('shop.yaml', `#text=${zlib.deflateRawSync(shop).toString('base64url')}`, 'en', [{
+  'the search': () => compare(['shop.yaml'], `#text=${zlib.deflateRawSync(shop).toString('base64url')}`, 'en', [{
     lines: ['click button:searchOthers'],
-    tabs: 'bottomPanel',
+    first: 'bottomPanel',
     blocks: '.search .blocks',
     clicks: page => button(page, 'Search for other failures').click(),
   }]),

@@ -72,7 +72,7 @@ void ProblemsPanel::perform(const ui::Action& action) {
         case find_fix: problems_->forget_diagnosis(); return diagnose();
         case cancel_diagnosis: return diagnose(false);
         case play_from_start:
-            workspace_.playback()->toStart();
+            workspace_.playback()->to_start();
             return workspace_.playback()->play();
         case explain: return Q_EMIT explanationWanted(toQt(action.value));
         case open_search: return Q_EMIT searchWanted();

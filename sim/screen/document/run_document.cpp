@@ -3,6 +3,7 @@
 #include "sim/explain/rerun/trial.h"
 #include "sim/language/speech.h"
 #include "sim/scenario/load.h"
+#include "sim/scenario/values.h"
 #include "sim/scenario/write/writer.h"
 #include "sim/scenario/yaml/yaml_text.h"
 #include "sim/screen/document/text_edits.h"
@@ -190,6 +191,23 @@ std::expected<RunDocument, std::string> with_setting(const RunDocument& document
     if (changed || !value.starts_with('{')) return changed;
     // `{n} items` is a template.
     return as_text().or_else([&](const std::string&) { return changed; });
+}
+
+RunDocument prolonged(const RunDocument* document, const std::string& longer) {
+    const auto wanted = scenario::load(longer, "scenario");
+    if (document == nullptr || !wanted) return {.text = longer};
+    RunDocument changed{.text = document->text, .variant = document->variant};
+    for (const std::string& setting :
+         {"duration=" + scenario::to_string(wanted->duration),
+          std::string("until={audit.ended: {}}"), std::string("expect={}")})
+        set_in_place(changed, setting);
+    if (const auto own = load_text(changed))
+        for (const scenario::Fault& fault : wanted->faults | std::views::drop(own->faults.size()))
+            changed.actions.push_back(scenario::to_yaml(fault));
+    const auto whole = load(changed, "en");
+    return whole && runs_alike(*whole, *wanted) && whole->expect == wanted->expect
+               ? changed
+               : RunDocument{.text = longer};
 }
 
 std::string portable_text(const RunDocument* document, const Recording& run) {

@@ -61,6 +61,10 @@ RunDocument with_fix(const RunDocument& document, const std::vector<std::string>
 std::expected<RunDocument, std::string> with_setting(const RunDocument& document,
                                                      const std::string& setting);
 
+/// The document of `longer`, the text of a `Continuation` of its run. It keeps the comments if it
+/// can. It has no path, because it expects nothing, and so must not replace the user's file.
+RunDocument prolonged(const RunDocument* document, const std::string& longer);
+
 /// For a link or a download: `saved_text` if that needs no other file, or else the normalized
 /// text. `document` may be null.
 std::string portable_text(const RunDocument* document, const Recording& run);

@@ -11,6 +11,7 @@
 #include "sim/scenario/yaml/yaml_text.h"
 #include "sim/screen/document/setting_meanings.h"
 #include "sim/screen/document/text_edits.h"
+#include "sim/screen/page/page.h"
 
 #include <fmt/format.h>
 
@@ -35,11 +36,6 @@ std::string below(const std::string& path, std::string_view key) {
                        path.empty() ? "" : ".", key);
 }
 
-std::string lowered(std::string text) {
-    for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    return text;
-}
-
 const Node* node_at(const Node& root, const std::string& path) {
     const Node* node = &root;
     for (const std::string& part : scenario::split_path(path).value_or(std::vector<std::string>{}))
@@ -56,8 +52,8 @@ const Shape& shape_below(const Shape& shape, std::string_view key) {
 class FormBuilder {
 public:
     FormBuilder(const RunDocument& document, const scenario::Scenario& story,
-                std::string_view filter, std::string_view language)
-        : story_(story), filter_(lowered(std::string(filter))), say_(language) {
+                std::string_view filter, std::string_view language, const PathFilter& offers)
+        : story_(story), filter_(filter), offers_(offers), say_(language) {
         scenario::Diagnostics ignored({"", ""});
         const auto written = scenario::parse_document(document.text, 0, ignored);
         tree_ = written ? *written : scenario::parse_written_document(scenario::to_yaml(story));
@@ -82,7 +78,7 @@ public:
 
 private:
     void begin(std::string title, const std::string& path = {}) {
-        form_.sections.push_back({std::move(title), path.empty() ? "" : path + "=null"});
+        form_.sections.push_back({std::move(title), path});
     }
 
     void add_topic(const scenario::Topic& topic) {
@@ -180,18 +176,16 @@ private:
     }
 
     void add(SettingField field, bool may_lead) {
+        if (offers_ && !offers_(field.path)) return;
         if (const Node* node = node_at(tree_, field.path))
             field.value =
                 node->kind == Node::Kind::scalar && node->plain ? node->scalar : on_one_line(*node);
         SettingSection& section = form_.sections.back();
-        const std::string words = lowered(section.title + ' ' + field.name + ' ' + field.meaning);
+        const std::string words = section.title + ' ' + field.name + ' ' + field.meaning;
         const bool is_shown =
-            filter_.empty()
-                ? !field.value.empty() ||
-                      (may_lead && std::ranges::count(leading_settings, field.name) > 0)
-                : std::ranges::all_of(std::views::split(filter_, ' '), [&](const auto& word) {
-                      return words.contains(std::string_view(word.begin(), word.end()));
-                  });
+            filter_.empty() ? !field.value.empty() ||
+                                  (may_lead && std::ranges::count(leading_settings, field.name) > 0)
+                            : ui::has_words(words, filter_);
         if (!is_shown) return;
         if (++count_ > SettingsForm::fields_max)
             ++form_.omitted;
@@ -200,7 +194,8 @@ private:
     }
 
     const scenario::Scenario& story_;
-    std::string filter_;
+    std::string_view filter_;
+    const PathFilter& offers_;
     Speech say_;
     Node tree_;
     SettingsForm form_;
@@ -209,15 +204,11 @@ private:
 
 }  // namespace
 
-std::string SettingField::change_to(std::string_view text) const {
-    return fmt::format("{}={}", path, text.find_first_not_of(' ') == text.npos ? "null" : text);
-}
-
 SettingsForm settings_form(const RunDocument& document, std::string_view filter,
-                           std::string_view language) {
+                           std::string_view language, const PathFilter& offers) {
     const auto story =
         scenario::load(document.text, document.name(), {.variant = document.variant});
-    return story ? FormBuilder(document, *story, filter, language).build() : SettingsForm{};
+    return story ? FormBuilder(document, *story, filter, language, offers).build() : SettingsForm{};
 }
 
 std::expected<RunDocument, std::string> with_new_part(const RunDocument& document, NewPart part,

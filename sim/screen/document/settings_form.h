@@ -4,6 +4,7 @@
 
 #include "sim/screen/document/run_document.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -16,15 +17,12 @@ struct SettingField {
     std::string fallback = {};  ///< what holds then; may be empty
     std::string meaning = {};
     std::vector<std::string> choices = {};
-
-    /// An empty `text` removes the setting.
-    std::string change_to(std::string_view text) const;
 };
 
 /// The run, the cluster, a topic or a client.
 struct SettingSection {
     std::string title;
-    std::string removal = {};  ///< the change that removes it; empty: it cannot be removed
+    std::string removal = {};  ///< the path to remove; empty: it cannot be removed
     std::vector<SettingField> fields = {};
 };
 
@@ -35,10 +33,12 @@ struct SettingsForm {
     std::size_t omitted = 0;  ///< fields beyond that limit
 };
 
+using PathFilter = std::function<bool(const std::string&)>;
+
 /// Without a `filter`, the settings that the text has, and those that matter most. Otherwise, all
 /// whose name, meaning or section has each of its words. Empty if the text is invalid.
 SettingsForm settings_form(const RunDocument& document, std::string_view filter,
-                           std::string_view language);
+                           std::string_view language, const PathFilter& offers = {});
 
 enum class NewPart : std::uint8_t { topic, producer, consumer };
 

@@ -1,6 +1,6 @@
 brokerscope_library(sim/screen/inspector
-    SOURCES cluster_facts.cpp entity_ref.cpp event_filter.cpp event_list.cpp facts.cpp followed_record.cpp
+    SOURCES bytes_page.cpp cluster_facts.cpp entity_ref.cpp event_filter.cpp event_list.cpp facts.cpp followed_record.cpp
             inspection.cpp inspector.cpp
-    DEPENDS core/base core/trace sim/scenario sim/judge/trace sim/judge/view sim/picture/scene sim/session
+    DEPENDS sim/session/inspect core/base core/trace sim/scenario sim/judge/trace sim/judge/view sim/picture/scene sim/session
             sim/screen/playback sim/screen/page
     LIBRARIES fmt::fmt)

@@ -14,6 +14,10 @@ struct Inspection {
 
     /// False: the action is for another page.
     bool perform(const Action& action, Playhead& run);
+    /// The selection and the followed record, as more words for a link (`Viewer::shown`).
+    std::string shown() const {
+        return " selected=" + inspector.selected() + " follows=" + followed.name();
+    }
     /// Call it when another file has been opened.
     void reset();
 };

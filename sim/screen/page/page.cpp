@@ -2,9 +2,11 @@
 
 #include "core/base/assert.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <memory>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim::ui {
@@ -15,6 +17,8 @@ std::uint64_t Action::number() const {
     return result.ec == std::errc{} ? parsed : 0;
 }
 
+std::uint64_t Action::place() const { return Action{.value = target}.number(); }
+
 Action seek_to(core::trace::EventId event) {
     if (event == core::trace::no_event) return {};
     return {Verb::seek, std::to_string(event.value)};
@@ -22,7 +26,8 @@ Action seek_to(core::trace::EventId event) {
 
 std::string_view name_of(Tone tone) {
     constexpr auto names = std::to_array<std::string_view>(
-        {"", "heading", "title", "quiet", "good", "harm", "code", "primary", "link", "flat"});
+        {"", "banner", "lead", "heading", "title", "caption", "question", "quiet", "good", "harm",
+         "mistake", "code", "primary", "link", "flat"});
     static_assert(names.size() == std::to_underlying(Tone::flat) + 1);
     return names.at(std::to_underlying(tone));
 }
@@ -48,6 +53,23 @@ Block& Block::add(Kind part, std::string_view name, std::string_view words, cons
 
 void Block::add_text(std::string_view words, Tone look, std::string_view name) {
     if (!words.empty()) add(Kind::text, name, words).tone = look;
+}
+
+Block& Block::add_field(Kind part, std::string_view name, std::string_view placeholder,
+                        const Action& asks, std::string_view content) {
+    Block& field = add(part, name, placeholder, asks);
+    field.label = placeholder;
+    field.value = content;
+    return field;
+}
+
+bool has_words(std::string_view text, std::string_view filter) {
+    const auto lower = [](char c) {
+        return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    };
+    return std::ranges::all_of(std::views::split(filter, ' '), [&](const auto& word) {
+        return word.empty() || !std::ranges::search(text, word, {}, lower, lower).empty();
+    });
 }
 
 }  // namespace brokerscope::sim::ui

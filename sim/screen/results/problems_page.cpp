@@ -81,6 +81,7 @@ private:
             : state_.reruns > 0 ? say_("Looking for the cause and a fix: rerun {}", state_.reruns)
                                 : say_("Looking for the cause and a fix…");
         Block& card = page_.add(Kind::card, "diagnosing");
+        card.tone = Tone::primary;
         card.add_text(doing);
         card.add(Kind::progress).label = doing;
         card.add(Kind::row).add(Kind::button, "cancelDiagnosis", say_("Cancel"),
@@ -89,6 +90,7 @@ private:
 
     void fix(const Diagnosis& diagnosis) {
         Block& card = page_.add(Kind::card, "fix");
+        card.tone = Tone::primary;
         card.add_text(say_("Fix"), Tone::title);
         card.add_text(diagnosis.advice, Tone::plain, "advice");
         card.add_text(diagnosis.result, Tone::quiet);

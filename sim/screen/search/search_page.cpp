@@ -1,6 +1,7 @@
 #include "sim/screen/search/search_page.h"
 
 #include <algorithm>
+#include <array>
 
 namespace brokerscope::sim::ui {
 
@@ -21,18 +22,12 @@ void add_controls(Block& row, const SearchState& state, const Speech& say) {
     using Kind = Block::Kind;
     if (state.shows_minimized)
         row.add(Kind::button, "leaveView", say("Back to your scenario"), {Verb::leave_view});
-    Block& guarantees = row.add(Kind::choice, "searchGuarantee", {}, {Verb::set_guarantee});
-    guarantees.label = say("Guarantee");
-    for (const std::string_view name : searched_guarantees) {
-        if (name == state.question.guarantee)
-            guarantees.value = std::to_string(guarantees.parts.size());
-        guarantees.add_text(name);
-    }
-    Block& faults = row.add(Kind::choice, "searchModels", {}, {Verb::set_faults});
-    faults.label = say("Faults");
-    faults.value = state.question.has_all_models ? "1" : "0";
-    faults.add_text(say("Usual faults"));
-    faults.add_text(say("All faults (slower)"));
+    const auto guarantee = std::ranges::find(searched_guarantees, state.question.guarantee);
+    row.add_choice("searchGuarantee", say("Guarantee"), {Verb::set_guarantee}, searched_guarantees,
+                   static_cast<std::size_t>(guarantee - searched_guarantees.begin()));
+    row.add_choice("searchModels", say("Faults"), {Verb::set_faults},
+                   std::array{say("Usual faults"), say("All faults (slower)")},
+                   state.question.has_all_models ? 1 : 0);
     row.add(Kind::button, "searchNow",
             say(state.is_running ? msg("Stop")
                 : state.report   ? msg("Search again")

@@ -77,6 +77,13 @@ std::string Viewer::shown() const {
     return words;
 }
 
+std::string word_in(std::string_view shown, std::string_view key) {
+    for (const auto part : std::views::split(shown, ' '))
+        if (const std::string_view word(part); word.starts_with(std::string(key) + "="))
+            return std::string(word.substr(key.size() + 1));
+    return {};
+}
+
 void Viewer::show_again(std::string_view shown) {
     stage::Options wanted = staging();
     wanted.marked.clear();

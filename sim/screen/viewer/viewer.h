@@ -18,6 +18,9 @@
 
 namespace brokerscope::sim {
 
+/// The value of `key=` among the words of a link; empty if it has none.
+std::string word_in(std::string_view shown, std::string_view key);
+
 class Viewer {
 public:
     using EntityIds = std::set<std::string, std::less<>>;

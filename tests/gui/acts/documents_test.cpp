@@ -1,6 +1,5 @@
 // Every run is a document with the same tools: settings, search, finding and sharing.
 
-#include "gui/audit/audit_page.h"
 #include "gui/editor/editing.h"
 #include "gui/engine/system_motion.h"
 #include "gui/panels/results/problems_panel.h"
@@ -8,6 +7,7 @@
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/paths.h"
 
+#include <QAbstractButton>
 #include <QComboBox>
 #include <QFile>
 #include <QMenu>
@@ -50,17 +50,19 @@ TEST_F(Documents, the_sandbox_keeps_its_names_score_and_tab_with_the_problems_op
 
 TEST_F(Documents, the_sandbox_has_every_fault_and_every_setting) {
     window.showSandbox();
-    lines({"wait 8s", "key Space"});
-    const std::string sent = score("sent");
-    lines({"click node:broker-2 right", "choose All faults…", "expect disk"});
-    QApplication::activePopupWidget()->close();
+    lines({"wait 8s", "key Space", "click node:broker-2 right",
+           "choose Stall the disk of broker-2…", "choose until ended manually"});
     window.activateWindow();
-    EXPECT_EQ(score("sent"), sent);
-    lines({"click button:sandbox", "click button:edit", "type unclean orders",
+    const auto now = [&] { return window.sandbox()->sandboxScreen().status().now; };
+    const core::Instant before = now();
+    lines({"expect until you use Restart on broker-2", "click button:edit", "type unclean",
            "click widget:setting:cluster.topics.orders.config.unclean.leader.election.enable",
            "type true", "key Return"});
+    ASSERT_NE(window.sandbox(), nullptr) << "it is still live";
+    EXPECT_EQ(now(), before);
+    lines({"click button:editText"});
     EXPECT_TRUE(window.editing().text().contains(u"unclean.leader.election.enable: true"_s));
-    EXPECT_EQ(score("sent"), sent) << "it stays at the same moment";
+    EXPECT_TRUE(window.editing().text().contains(u"disk.stall"_s));
 }
 
 TEST_F(Documents, a_setting_fixes_the_loss_and_is_undone) {
@@ -122,7 +124,7 @@ TEST_F(Documents, a_lesson_becomes_a_document_that_is_kept_without_a_file) {
 TEST_F(Documents, a_continued_sandbox_of_an_earlier_release_opens_at_the_next_start) {
     QFile file(gui::toQt(source_path("tests/compat/4fb680f/sandbox/continued.yaml")));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-    workspace.settings().set(u"sandbox/continued"_s, QString::fromUtf8(file.readAll()));
+    workspace.settings().setValue(u"sandbox/continued"_s, QString::fromUtf8(file.readAll()));
     window.openKeptContinuation();
     lines({"wait idle"});
     EXPECT_EQ(workspace.playback()->time().ns, 200'416'641);
@@ -163,10 +165,11 @@ TEST(ReducedMotion, follows_the_desktop) {
 TEST_F(Documents, the_audit_finds_a_loss_and_shows_it) {
     lines({"click button:door-audit", "click button:auditRun", "expect Paste or add",
            "click widget:auditText", "type acks=1", "click button:auditRun", "expect acks=all"});
-    auto* page = window.findChild<gui::AuditPage*>();
-    Q_EMIT page->findChild<QComboBox*>(u"auditWatch"_s)->activated(0);
+    window.findChild<QAbstractButton*>(u"auditWatch-1"_s)->click();
     lines({"wait idle", "expect was acknowledged, and then lost", "click button:door-audit",
-           "expect Save the report", "click widget:auditText", "type 1", "refuse Save the report"});
+           "expect Save the report"});
+    window.findChild<QWidget*>(u"auditText"_s)->setFocus();
+    lines({"type 1", "refuse Save the report"});
 }
 
 TEST_F(Documents, the_library_opens_before_it_is_read_and_every_menu_fits_a_low_screen) {

@@ -1,6 +1,5 @@
 // Titles, ids and names from users are shown literally: never as HTML, never with a mnemonic.
 
-#include "gui/lesson/answer_button.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAction>
@@ -51,14 +50,6 @@ TEST_F(LiteralText, an_ampersand_in_a_menu_is_no_mnemonic) {
     ASSERT_NE(item, nullptr);
     EXPECT_TRUE(QKeySequence::mnemonic(item->text()).isEmpty());
     lines({"choose R&D"});
-}
-
-TEST_F(LiteralText, an_ampersand_in_an_answer_is_no_shortcut) {
-    AnswerButton button(1, false, nullptr);
-    AnswerButton::Look look;
-    look.text = u"R&D"_s;
-    button.setLook(look);
-    EXPECT_TRUE(button.shortcut().isEmpty());
 }
 
 TEST_F(LiteralText, a_tooltip_shows_markup_as_text) {

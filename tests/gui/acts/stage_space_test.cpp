@@ -4,7 +4,7 @@
 #include "gui/sandbox/sandbox_page.h"
 #include "tests/gui/support/scripted_window.h"
 
-#include <QTableWidget>
+#include <QTableView>
 
 namespace brokerscope::tests {
 namespace {
@@ -58,8 +58,8 @@ TEST_F(StageSpace, the_differences_take_only_the_height_of_their_rows) {
     lines({"seek 0ms", "key Ctrl+D", "choose variant:idempotence", "wait idle"});
     EXPECT_GT(window.world().height(), alone - 85);
     lines({"key End", "wait idle"});
-    const auto* table = window.findChild<QTableWidget*>(QStringLiteral("differences"));
-    ASSERT_EQ(table->rowCount(), 1);
+    const auto* table = window.findChild<QTableView*>(QStringLiteral("differences"));
+    ASSERT_EQ(table->model()->rowCount(), 1);
     EXPECT_GE(table->viewport()->height(), table->rowHeight(0));
     EXPECT_LT(table->viewport()->height(), 2 * table->rowHeight(0));
     lines({"click tab:bottomPanel:0", "wait idle"});

@@ -165,7 +165,7 @@ TEST_F(Inspect, a_click_on_each_kind_of_thing_shows_its_true_values) {
     std::map<EntityKind, int> seen;
     for (const int part : {2, 5, 9}) {
         playback.seek(core::Instant{playback.recording().end().ns * part / 10});
-        while (view().in_flight().empty() && playback.stepForward()) {
+        while (view().in_flight().empty() && playback.step_forward()) {
         }
         // Two of each kind: the topmost one, which is in full sight, and the first.
         const std::vector<sim::scene::Entity> things = window.world().stage().list().entities;

@@ -5,8 +5,8 @@
 #include "gui/panels/world_panel.h"
 #include "tests/gui/support/scripted_window.h"
 
-#include <QAbstractSpinBox>
 #include <QComboBox>
+#include <QLineEdit>
 #include <QPushButton>
 
 #include <map>
@@ -221,7 +221,7 @@ TEST_F(LessonKeys, a_setting_is_opened_by_return_and_changed_by_a_choice) {
     EXPECT_FALSE(player().on_its_way());
 }
 
-/// What keys do, state by state: the other half of the table in gui/lesson/lesson_keys.cpp.
+/// What keys do, state by state: the other half of the table in sim/screen/lesson/lesson_keys.cpp.
 ///   .  nothing    >  on    <  back    |  stops the world or lets it go    v  walks to an answer
 ///   #  gives or ticks an answer    0  stands in the box of the number    N  begins the next lesson
 ///   S  shows how the challenge is met
@@ -292,7 +292,7 @@ protected:
     }
     /// In the signs of the table.
     char done(const Standing& before, const Standing& now) {
-        const auto* box = qobject_cast<const QAbstractSpinBox*>(window.lesson().numberBox());
+        const auto* box = qobject_cast<const QLineEdit*>(window.lesson().numberBox());
         if (now.lesson != before.lesson) return 'N';
         if (now.answers > before.answers) return '#';
         if (now.step > before.step) return '>';
@@ -322,7 +322,7 @@ protected:
                 // Enter would press the thing of the picture that arrows have led to.
                 window.world().stage().walkTo({});
                 const Standing before = standing();
-                const bool rests = row.acts[i] == '|' && workspace.playback()->atEnd();
+                const bool rests = row.acts[i] == '|' && workspace.playback()->at_end();
                 line(u"key "_s + QString::fromLatin1(all_keys[i]));
                 const char is = done(before, standing());
                 if (rests && is == '.') continue;  // nothing is left to be played
@@ -342,7 +342,7 @@ TEST_F(LessonKeys, buttons_keep_their_places) {
     for (int acts = 0; acts < 100 && !player().finished(); ++acts) {
         for (const char* name : {"goOn", "submit", "next", "returnToLesson", "back", "hint"}) {
             const auto* button = window.lesson().findChild<QPushButton*>(QString::fromLatin1(name));
-            if (!button->isVisible()) continue;
+            if (button == nullptr) continue;
             const QPoint at = button->mapTo(&window.lesson(), QPoint());
             const bool first = QByteArrayView(name) != "back" && QByteArrayView(name) != "hint";
             const auto [place, fresh] =

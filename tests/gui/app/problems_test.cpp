@@ -212,7 +212,7 @@ TEST_F(ProblemsOnScreen, every_library_scenario_shows_its_finding_and_its_cause)
         }
         gui::Playback& playback = *workspace.playback();
         const sim::Position problem = playback.position();
-        playback.toStart();
+        playback.to_start();
         playback.play();
         playback.advance(30);
         EXPECT_GE(playback.time(), problem.time) << "Play reaches it within 30 seconds";

@@ -57,7 +57,7 @@ TEST(Serve, shows_a_program_as_an_actor_while_it_runs_and_lets_the_person_act) {
 
     it.lines({"click widget:serveEnd", "wait idle"});
     EXPECT_FALSE(where->isVisible());
-    EXPECT_TRUE(it.workspace.playback()->atEnd());
+    EXPECT_TRUE(it.workspace.playback()->at_end());
 }
 
 /// The window serves, and a program that the scenario does not know has written an order.

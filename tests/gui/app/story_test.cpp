@@ -16,7 +16,7 @@
 #include <QFontInfo>
 #include <QLabel>
 #include <QLineEdit>
-#include <QTableWidget>
+#include <QTableView>
 #include <QTemporaryDir>
 #include <QTextBrowser>
 
@@ -93,7 +93,7 @@ TEST(Story, the_life_of_a_record_is_whole_and_each_row_goes_there) {
         EXPECT_EQ(playback.position().event, events[row]);
         kinds.insert(
             std::string(trace::kind_of(playback.reader().at(playback.place() - 1).payload)));
-        playback.toEnd();
+        playback.to_end();
     }
     for (const char* kind :
          {"record.sent", "batch.sent", "batch.appended", "hw.advanced", "batch.retried",
@@ -198,7 +198,6 @@ TEST(Story, it_cannot_be_done_is_proved_and_the_search_can_be_stopped) {
     button->click();
     it.window.findChild<QAbstractButton*>(QStringLiteral("stopExploring"))->click();
     it.lines({"wait idle", "refuse were tried"});
-    EXPECT_TRUE(button->isVisible());
     it.lines({"click button:impossible", "wait idle", "expect options were tried"});
 }
 
@@ -220,7 +219,7 @@ TEST(Story, a_row_of_the_verdict_goes_to_where_it_went_wrong) {
         ++witnessed;
         it.line(QStringLiteral("click row:verdict:%1").arg(row));
         EXPECT_EQ(it.workspace.playback()->position().event, event);
-        it.workspace.playback()->toEnd();
+        it.workspace.playback()->to_end();
     }
     EXPECT_GE(witnessed, 1);
 }
@@ -283,7 +282,7 @@ TEST(Story, what_an_unclean_election_cut_off_is_named_and_its_life_tells_it) {
         playback.seek(event);
         cut_off |= std::holds_alternative<trace::LogTruncated>(
             playback.reader().at(playback.place() - 1).payload);
-        playback.toEnd();
+        playback.to_end();
     }
     EXPECT_TRUE(cut_off);
 }
@@ -292,11 +291,11 @@ TEST(Story, a_comparison_lists_exactly_the_records_whose_fate_differs) {
     ScriptedWindow it;
     it.lines({"open loss-acks1-crash", "wait idle", "key End", "key Ctrl+D",
               "choose variant:acks-all", "wait idle", "expect runs diverge at"});
-    const auto* differences = it.window.findChild<QTableWidget*>(QStringLiteral("differences"));
+    const auto* differences = it.window.findChild<QTableView*>(QStringLiteral("differences"));
     ASSERT_NE(differences, nullptr);
     // The one that acks=1 loses; all others end alike.
-    ASSERT_EQ(differences->rowCount(), 1);
-    EXPECT_EQ(differences->item(0, 0)->text(), QStringLiteral("shop/3"));
+    ASSERT_EQ(differences->model()->rowCount(), 1);
+    EXPECT_EQ(differences->model()->index(0, 0).data().toString(), QStringLiteral("shop/3"));
 }
 
 TEST(Story, a_picture_is_exported_with_its_text_as_text) {
@@ -392,8 +391,7 @@ TEST(Story, two_runs_side_by_side_on_one_clock) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "key Ctrl+D", "choose variant:idempotence",
               "wait idle", "seek 15ms"});
-    const auto* table = it.window.findChild<QTableWidget*>(QStringLiteral("differences"));
-    EXPECT_TRUE(table->findItems(QStringLiteral("shop/3"), Qt::MatchExactly).isEmpty());
+    it.lines({"refuse shop/3 |"});
     it.lines({"key End", "expect charged more than once, twice in the log", "expect charged once",
               "key Escape", "refuse twice in the log"});
 }

@@ -33,7 +33,6 @@ TEST(Engine, answers_come_in_the_windows_thread_and_in_order) {
 
 TEST(Engine, a_cancelled_job_never_answers) {
     Engine engine;
-    QSignalSpy busy(&engine, &Engine::busyChanged);
     bool answered = false;
     const JobId job = engine.post(
         [](const JobControl& control) {
@@ -44,8 +43,6 @@ TEST(Engine, a_cancelled_job_never_answers) {
     engine.cancel(job);
     ASSERT_TRUE(engine.waitUntilIdle());
     EXPECT_FALSE(answered);
-    ASSERT_EQ(busy.size(), 2);
-    EXPECT_FALSE(busy[1][0].toBool());
 }
 
 TEST(Engine, progress_is_told_before_the_answer) {

@@ -25,9 +25,9 @@ protected:
 
 TEST_P(PlaybackPicture, is_the_same_on_the_way_back) {
     std::vector<std::string> pictures{shown(playback_)};
-    while (pictures.size() < 120 && playback_.stepForward()) pictures.push_back(shown(playback_));
+    while (pictures.size() < 120 && playback_.step_forward()) pictures.push_back(shown(playback_));
     for (std::size_t i = pictures.size() - 1; i-- > 0;) {
-        ASSERT_TRUE(playback_.stepBack());
+        ASSERT_TRUE(playback_.step_back());
         ASSERT_EQ(shown(playback_), pictures[i]) << "step " << i;
     }
 }
@@ -39,7 +39,7 @@ TEST_P(PlaybackPicture, is_the_same_played_to_and_jumped_to) {
     for (int frame = 0; played.playing() && frame < 3'000; ++frame) {
         played.advance(1.0 / 60);
         if (frame % 100 != 0) continue;
-        playback_.toEnd();
+        playback_.to_end();
         playback_.seek(played.position());
         ASSERT_EQ(playback_.position(), played.position());
         ASSERT_EQ(shown(playback_), shown(played)) << "frame " << frame;

@@ -38,27 +38,27 @@ protected:
 TEST_F(PlaybackTest, it_opens_at_time_0_paused_with_the_cluster_up) {
     EXPECT_FALSE(playback_.playing());
     EXPECT_EQ(playback_.time(), core::Instant{});
-    EXPECT_TRUE(playback_.atStart());
+    EXPECT_TRUE(playback_.at_start());
     EXPECT_FALSE(playback_.view().nodes().empty());
-    EXPECT_FALSE(playback_.stepBack());
-    EXPECT_FALSE(playback_.toStart());
+    EXPECT_FALSE(playback_.step_back());
+    EXPECT_FALSE(playback_.to_start());
 }
 
 TEST_F(PlaybackTest, steps_on_and_as_many_back_end_where_they_began) {
     const std::string before = sim::dump(playback_.view());
     int on = 0;
-    while (on < 200 && playback_.stepForward()) ++on;
+    while (on < 200 && playback_.step_forward()) ++on;
     EXPECT_GT(on, 20);
     EXPECT_NE(sim::dump(playback_.view()), before);
-    for (int i = 0; i < on; ++i) EXPECT_TRUE(playback_.stepBack());
+    for (int i = 0; i < on; ++i) EXPECT_TRUE(playback_.step_back());
     EXPECT_EQ(sim::dump(playback_.view()), before);
-    EXPECT_TRUE(playback_.atStart());
+    EXPECT_TRUE(playback_.at_start());
 }
 
 TEST_F(PlaybackTest, each_step_shows_one_visible_event) {
     for (int i = 0; i < 30; ++i) {
         const std::size_t before = playback_.place();
-        ASSERT_TRUE(playback_.stepForward());
+        ASSERT_TRUE(playback_.step_forward());
         int visible = 0;
         for (std::size_t place = before; place < playback_.place(); ++place)
             visible += sim::scene::is_visible(playback_.reader().at(place)) ? 1 : 0;
@@ -87,15 +87,15 @@ TEST_F(PlaybackTest, a_seek_shows_what_playing_there_shows) {
 
 TEST_F(PlaybackTest, one_hop_takes_its_time_on_the_screen) {
     // From where a message leaves until it arrives, away from what is new in the run.
-    EXPECT_DOUBLE_EQ(playback_.hopSeconds(), 1.2);
+    EXPECT_DOUBLE_EQ(playback_.hop_seconds(), 1.2);
     EXPECT_NEAR(playback_.rate(), seconds(playback_.hop()) / 1.2, 1e-12);
     playback_.faster();
     EXPECT_NEAR(playback_.rate(), seconds(playback_.hop()) / 0.6, 1e-12);
-    playback_.defaultSpeed();
+    playback_.default_speed();
     for (int i = 0; i < 20; ++i) playback_.slower();
-    EXPECT_DOUBLE_EQ(playback_.hopSeconds(), 10);
+    EXPECT_DOUBLE_EQ(playback_.hop_seconds(), 10);
     for (int i = 0; i < 20; ++i) playback_.faster();
-    EXPECT_DOUBLE_EQ(playback_.hopSeconds(), 0.15);
+    EXPECT_DOUBLE_EQ(playback_.hop_seconds(), 0.15);
 }
 
 TEST_F(PlaybackTest, a_gap_with_nothing_to_see_is_skipped) {
@@ -119,12 +119,12 @@ TEST_F(PlaybackTest, a_gap_with_nothing_to_see_is_skipped) {
     EXPECT_TRUE(skipped);
     EXPECT_LE(longest, 0.6);
     EXPECT_GT(longest_gap, 5 * playback_.hop());
-    EXPECT_TRUE(playback_.atEnd());
+    EXPECT_TRUE(playback_.at_end());
 }
 
 TEST_F(PlaybackTest, it_is_slower_round_the_first_of_a_kind) {
     core::Instant fault;
-    for (std::size_t place = playback_.firstPlace(); place < playback_.reader().size(); ++place)
+    for (std::size_t place = playback_.first_place(); place < playback_.reader().size(); ++place)
         if (std::holds_alternative<trace::FaultFired>(playback_.reader().at(place).payload)) {
             fault = playback_.reader().at(place).time;
             break;
@@ -152,7 +152,7 @@ TEST_F(PlaybackTest, how_the_frames_fall_does_not_change_the_end) {
     EXPECT_EQ(playback_.time(), playback_.recording().end());
     Playback other(tests::recorded("dup-lost-response"));
     other.setTimer(false);
-    other.setExpress(true);
+    other.set_express(true);
     other.play();
     int frames = 0;
     while (other.playing() && frames < 10'000) {
@@ -166,27 +166,27 @@ TEST_F(PlaybackTest, how_the_frames_fall_does_not_change_the_end) {
 TEST_F(PlaybackTest, nothing_behind_the_horizon_is_reached) {
     playback_.seek(core::Instant{playback_.recording().end().ns / 3});
     const Position horizon = playback_.position();
-    playback_.toStart();
+    playback_.to_start();
     playback_.set_horizon(horizon);
-    playback_.toEnd();
+    playback_.to_end();
     EXPECT_EQ(playback_.position(), horizon);
-    EXPECT_FALSE(playback_.stepForward());
+    EXPECT_FALSE(playback_.step_forward());
     EXPECT_FALSE(playback_.seek(playback_.recording().end()));
-    EXPECT_FALSE(playback_.toEffect() && playback_.position() != horizon);
+    EXPECT_FALSE(playback_.to_effect() && playback_.position() != horizon);
     playback_.seek(horizon);
     EXPECT_LE(playback_.furthest(), horizon.time);
-    playback_.toStart();
+    playback_.to_start();
     playOut();
     EXPECT_EQ(playback_.position(), horizon);
-    playback_.clearHorizon();
-    EXPECT_TRUE(playback_.stepForward());
+    playback_.clear_horizon();
+    EXPECT_TRUE(playback_.step_forward());
 }
 
 TEST_F(PlaybackTest, playing_to_a_stop_ends_exactly_there) {
-    for (int i = 0; i < 25; ++i) playback_.stepForward();
+    for (int i = 0; i < 25; ++i) playback_.step_forward();
     const Position stop = playback_.position();
     const std::string there = sim::dump(playback_.view());
-    playback_.toStart();
+    playback_.to_start();
     QSignalSpy reached(&playback_, &Playback::reachedStop);
     playback_.play_to(stop, 2);
     while (playback_.playing()) playback_.advance(1.0 / 60);
@@ -198,10 +198,10 @@ TEST_F(PlaybackTest, playing_to_a_stop_ends_exactly_there) {
 TEST(Playback, a_way_full_of_requests_has_an_end) {
     Playback playback(tests::recorded("flow-peak-shaving"));
     playback.setTimer(false);
-    playback.toEnd();
+    playback.to_end();
     const Position stop = playback.position();
     for (const auto& [pace, seconds_max] : {std::pair(8.0, 15.0), std::pair(1.0, 40.0)}) {
-        playback.toStart();
+        playback.to_start();
         playback.play_to(stop, pace);
         double seconds = 0;
         for (; playback.playing() && seconds < 100; seconds += 0.05) playback.advance(0.05);
@@ -211,7 +211,7 @@ TEST(Playback, a_way_full_of_requests_has_an_end) {
 }
 
 TEST_F(PlaybackTest, reduced_motion_goes_from_event_to_event) {
-    playback_.setReducedMotion(true);
+    playback_.set_reduced_motion(true);
     playback_.play();
     int stands = 0;
     core::Instant last;
@@ -219,7 +219,7 @@ TEST_F(PlaybackTest, reduced_motion_goes_from_event_to_event) {
         playback_.advance(1.0 / 60);
         if (playback_.time() == last) ++stands;
         last = playback_.time();
-        if (!playback_.atEnd()) {
+        if (!playback_.at_end()) {
             EXPECT_EQ(playback_.time(),
                       std::max(core::Instant{}, playback_.reader().at(playback_.place() - 1).time));
         }
@@ -228,12 +228,12 @@ TEST_F(PlaybackTest, reduced_motion_goes_from_event_to_event) {
 }
 
 TEST_F(PlaybackTest, causes_lead_to_the_fault) {
-    playback_.toEnd();
-    while (playback_.stepBack() && !std::holds_alternative<trace::BatchAcknowledged>(
-                                       playback_.reader().at(playback_.place() - 1).payload)) {
+    playback_.to_end();
+    while (playback_.step_back() && !std::holds_alternative<trace::BatchAcknowledged>(
+                                        playback_.reader().at(playback_.place() - 1).payload)) {
     }
     int presses = 0;
-    while (playback_.toCause() && presses < 1000) {
+    while (playback_.to_cause() && presses < 1000) {
         ++presses;
         if (std::holds_alternative<trace::FaultFired>(
                 playback_.reader().at(playback_.place() - 1).payload))
@@ -244,9 +244,9 @@ TEST_F(PlaybackTest, causes_lead_to_the_fault) {
 }
 
 TEST_F(PlaybackTest, an_effect_has_what_it_came_of_as_a_cause) {
-    for (int i = 0; i < 15; ++i) playback_.stepForward();
+    for (int i = 0; i < 15; ++i) playback_.step_forward();
     const std::size_t before = playback_.place();
-    ASSERT_TRUE(playback_.toEffect());
+    ASSERT_TRUE(playback_.to_effect());
     bool found = false;
     for (const sim::InEdge& edge :
          playback_.recording().index().in_edges(static_cast<sim::Place>(playback_.place() - 1)))

@@ -31,7 +31,7 @@ TEST_F(WorkspaceTest, what_was_opened_is_the_first_branch) {
     ASSERT_TRUE(workspace_.isOpen());
     ASSERT_EQ(workspace_.branches().size(), 1U);
     EXPECT_EQ(workspace_.branches()[0].name, "dup-lost-response");
-    EXPECT_TRUE(workspace_.playback()->atStart());
+    EXPECT_TRUE(workspace_.playback()->at_start());
     EXPECT_FALSE(workspace_.canUndo());
 }
 
@@ -98,7 +98,7 @@ TEST_F(WorkspaceTest, a_followed_record_is_lit_where_it_is) {
     EXPECT_TRUE(workspace_.lit().empty());
     bool as_message = false;
     bool as_record = false;
-    while (workspace_.playback()->stepForward() && !(as_message && as_record)) {
+    while (workspace_.playback()->step_forward() && !(as_message && as_record)) {
         for (const std::string& id : workspace_.lit()) {
             as_message = as_message || id.starts_with("message:");
             if (!id.starts_with("record:")) continue;
@@ -129,7 +129,7 @@ TEST_F(WorkspaceTest, the_picture_changes_when_anything_in_it_does) {
     EXPECT_EQ(changed.size(), 1);
     workspace_.select("node:broker-1");
     EXPECT_EQ(changed.size(), 1);
-    workspace_.playback()->stepForward();
+    workspace_.playback()->step_forward();
     EXPECT_EQ(changed.size(), 2);
     EXPECT_TRUE(workspace_.look({100, 100}).selected.contains("node:broker-1"));
 }

@@ -4,7 +4,6 @@
 #include "gui/lesson/lesson_panel.h"
 
 #include "gui/canvas/painter.h"
-#include "gui/lesson/answer_button.h"
 #include "gui/widgets/style.h"
 #include "tests/support/long_runs.h"
 
@@ -61,12 +60,12 @@ protected:
         return panel.findChild<QPushButton*>(QString::fromLatin1(name));
     }
     void press(const char* name) {
-        ASSERT_TRUE(button(name)->isVisible()) << name;
+        ASSERT_TRUE(button(name) != nullptr && button(name)->isVisible()) << name;
         QTest::mouseClick(button(name), Qt::LeftButton);
     }
     QString text(const char* name) {
         auto* label = panel.findChild<QLabel*>(QString::fromLatin1(name));
-        return label->isVisible() ? label->text() : QString();
+        return label != nullptr && label->isVisible() ? label->text() : QString();
     }
     /// A picture for people, if they asked for one.
     void shot(const char* name) {
@@ -84,7 +83,7 @@ TEST_F(LessonPanelTest, opens_at_the_beginning_and_keeps_the_rest_back) {
     open("once-or-twice");
     EXPECT_FALSE(workspace.revealsAll());
     ASSERT_TRUE(workspace.playback()->horizon());
-    workspace.playback()->toEnd();
+    workspace.playback()->to_end();
     EXPECT_LE(workspace.playback()->time(), workspace.playback()->horizon()->time);
     shot("lesson-opened");
 }
@@ -96,10 +95,10 @@ TEST_F(LessonPanelTest, asks_then_shows_the_choice_beside_the_outcome) {
     EXPECT_FALSE(text("lessonQuestion").isEmpty());
     EXPECT_TRUE(text("lessonOutcome").isEmpty());
     const Position asked = workspace.playback()->position();
-    workspace.playback()->stepForward();
+    workspace.playback()->step_forward();
     EXPECT_EQ(workspace.playback()->position(), asked) << "nothing from the future";
     EXPECT_FALSE(panel.goOn()) << "it waits for an answer";
-    auto* first = panel.findChild<AnswerButton*>(QStringLiteral("answer1"));
+    auto* first = panel.findChild<QAbstractButton*>(QStringLiteral("answer1"));
     ASSERT_NE(first, nullptr);
     QTest::keyClick(first, Qt::Key_Space);
     arrive();

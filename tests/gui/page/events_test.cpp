@@ -1,6 +1,6 @@
 #include "core/base/random.h"
 #include "gui/page/table_view.h"
-#include "gui/panels/inspection_panels.h"
+#include "gui/panels/inspection_panel.h"
 #include "tests/gui/page/open_workspace.h"
 
 #include <QAbstractItemModelTester>
@@ -41,11 +41,11 @@ protected:
 TEST_F(Events, rows_are_what_was_visible_up_to_the_cursor) {
     EXPECT_EQ(rows(), 0);
     for (int i = 1; i <= 20; ++i) {
-        playback().stepForward();
+        playback().step_forward();
         EXPECT_EQ(rows(), i);
         EXPECT_EQ(eventAt(i - 1), playback().position().event);
     }
-    playback().stepBack();
+    playback().step_back();
     EXPECT_EQ(rows(), 19);
 }
 
@@ -61,7 +61,7 @@ TEST_F(Events, wherever_the_cursor_goes_nothing_later_is_there) {
 }
 
 TEST_F(Events, filters_take_what_they_name) {
-    playback().toEnd();
+    playback().to_end();
     const int all = rows();
     const int of_record = rowsWith("shop/1");
     EXPECT_GT(of_record, 3);
@@ -87,7 +87,7 @@ TEST_F(Events, every_row_has_a_sentence_in_both_languages) {
     for (const char* id : {"dup-lost-response", "loss-acks-1"}) {
         if (!sim::find_scenario(id)) continue;
         open(id);
-        playback().toEnd();
+        playback().to_end();
         for (const char* language : {"en", "zh"}) {
             workspace_.setLanguage(language);
             ASSERT_GT(rows(), 10);
@@ -100,7 +100,7 @@ TEST_F(Events, every_row_has_a_sentence_in_both_languages) {
 }
 
 TEST_F(Events, idle_traffic_is_there_when_asked_for) {
-    playback().toEnd();
+    playback().to_end();
     const int visible = rows();
     showIdle(true);
     EXPECT_EQ(rows(), static_cast<int>(playback().reader().size()));

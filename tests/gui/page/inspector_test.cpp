@@ -1,4 +1,4 @@
-#include "gui/panels/inspection_panels.h"
+#include "gui/panels/inspection_panel.h"
 #include "sim/screen/inspector/entity_ref.h"
 #include "sim/screen/inspector/facts.h"
 #include "tests/gui/page/open_workspace.h"
@@ -17,7 +17,7 @@ protected:
 
     /// Steps on until a message of the API flies; its id.
     std::string flying(core::ApiKey api) {
-        while (playback().stepForward())
+        while (playback().step_forward())
             for (const sim::MessageView& message : playback().view().in_flight())
                 if (message.message.api == api) return ui::messageId(message.message.message);
         return {};
@@ -54,7 +54,7 @@ TEST_F(InspectorTest, each_kind_of_thing_has_values) {
     ASSERT_FALSE(message.empty());
     workspace_.select(message);
     EXPECT_GT(rows(), 5);
-    playback().toEnd();
+    playback().to_end();
     for (const std::string& id :
          {std::string("node:shop"), std::string("node:broker-1"), std::string("link:broker-1~shop"),
           std::string("partition:orders/0"), std::string("replica:orders/0@broker-1"),
@@ -72,7 +72,7 @@ TEST_F(InspectorTest, values_are_those_of_the_view_at_the_cursor) {
     const auto ref = ui::parseEntity("replica:orders/0@broker-1", names);
     int changes = 0;
     std::string last;
-    for (int i = 0; i < 60 && playback().stepForward(); ++i) {
+    for (int i = 0; i < 60 && playback().step_forward(); ++i) {
         const sim::ReplicaView* replica = playback().view().replica(ref->partition, ref->node);
         ASSERT_NE(replica, nullptr);
         EXPECT_EQ(valueOf("Log end offset (LEO)"), std::to_string(replica->log_end.value));
@@ -88,7 +88,7 @@ TEST_F(InspectorTest, a_message_does_not_tell_how_its_way_ends) {
     workspace_.select(message);
     EXPECT_EQ(valueOf("State"), "in flight");
     EXPECT_EQ(valueOf("Arrived"), "(no such row)");
-    playback().toEnd();
+    playback().to_end();
     EXPECT_NE(valueOf("Arrived"), "(no such row)");
 }
 
@@ -113,17 +113,17 @@ TEST_F(InspectorTest, every_event_it_names_has_happened) {
 }
 
 TEST_F(InspectorTest, only_values_change_while_the_rows_stay) {
-    for (int i = 0; i < 5; ++i) playback().stepForward();
+    for (int i = 0; i < 5; ++i) playback().step_forward();
     workspace_.select("replica:orders/0@broker-1");
     QSignalSpy reset(tree()->model(), &QAbstractItemModel::modelReset);
     QSignalSpy changed(tree()->model(), &QAbstractItemModel::dataChanged);
-    for (int i = 0; i < 30; ++i) playback().stepForward();
+    for (int i = 0; i < 30; ++i) playback().step_forward();
     EXPECT_EQ(reset.size(), 0);
     EXPECT_GT(changed.size(), 0);
 }
 
 TEST_F(InspectorTest, a_link_selects_its_object_and_the_arrows_return) {
-    playback().toEnd();
+    playback().to_end();
     workspace_.select("replica:orders/0@broker-1");
     EXPECT_FALSE(button("inspectorBack").isEnabled());
     Q_EMIT tree()->clicked(tree()->model()->index(0, 1));

@@ -1,5 +1,5 @@
 #include "gui/page/table_view.h"
-#include "gui/panels/inspection_panels.h"
+#include "gui/panels/inspection_panel.h"
 #include "gui/panels/results/verdict_panel.h"
 #include "sim/screen/results/verdict_page.h"
 #include "tests/gui/page/open_workspace.h"
@@ -25,7 +25,7 @@ TEST_F(Panels, a_life_grows_with_the_cursor) {
     workspace_.follow("shop/1");
     EXPECT_EQ(life().size, 0U);
     std::size_t before = 0;
-    while (playback().stepForward() && !playback().atEnd()) {
+    while (playback().step_forward() && !playback().at_end()) {
         EXPECT_GE(life().size, before);
         before = life().size;
         if (before > 0) {
@@ -33,10 +33,10 @@ TEST_F(Panels, a_life_grows_with_the_cursor) {
         }
     }
     EXPECT_GT(before, 8U);
-    playback().toStart();
+    playback().to_start();
     EXPECT_EQ(life().size, 0U);
     workspace_.follow("nobody/1");
-    playback().toEnd();
+    playback().to_end();
     EXPECT_EQ(life().size, 0U);
 }
 
@@ -46,7 +46,7 @@ TEST_F(Panels, typing_survives_while_the_run_moves) {
     workspace_.follow("shop/1");
     auto* field = panel.findChild<QLineEdit*>();
     field->setText(QStringLiteral(" shop/2"));
-    playback().toEnd();
+    playback().to_end();
     ASSERT_EQ(panel.findChild<QLineEdit*>(), field);
     Q_EMIT field->returnPressed();
     EXPECT_EQ(workspace_.followed(), "shop/2");
@@ -79,9 +79,9 @@ TEST_F(Panels, a_finding_is_explained_and_its_times_are_links) {
     ASSERT_NE(story, nullptr);
     EXPECT_TRUE(story->toPlainText().contains(QStringLiteral("What happened")));
     EXPECT_TRUE(story->toPlainText().contains(QStringLiteral("Changes that were tried")));
-    EXPECT_TRUE(playback().atStart());
+    EXPECT_TRUE(playback().at_start());
     Q_EMIT story->anchorClicked(QUrl(QStringLiteral("link:1")));
-    EXPECT_FALSE(playback().atStart());
+    EXPECT_FALSE(playback().at_start());
 }
 
 }  // namespace

@@ -27,10 +27,29 @@ protected:
     /// A frame has it only when it has changed.
     Json run() { return run_ = frame()["state"].value("run", run_); }
     std::string text() { return run()["text"]; }
-    void set(const std::string& setting) {
-        EXPECT_EQ(call("set", {{"setting", setting}}).value("error", ""), "") << setting;
+    Json act_on(const std::string& page, const Json& action) {
+        return call(page, {{"action", action}}).at("page");
     }
-    void reload() { EXPECT_EQ(open(call("place")).value("error", ""), ""); }
+    void set(const std::string& setting) {
+        const std::size_t sign = setting.find('=');
+        const Json page = act_on("settings", {{"do", "set"},
+                                              {"target", setting.substr(0, sign)},
+                                              {"value", setting.substr(sign + 1)}});
+        EXPECT_EQ(part_of(page, "refusal"), Json::object()) << setting;
+    }
+    /// The value that the settings form shows.
+    std::string setting(std::string path) {
+        std::erase(path, '"');
+        return part_of(call("settings").at("page"), "setting:" + path).value("value", "");
+    }
+    /// Only what the browser stores survives.
+    void reload() {
+        const Json place = call("place");
+        const Json answers = call("answers");
+        restart();
+        call("answers", {{"text", answers.at("text")}});
+        EXPECT_EQ(open(place).value("error", ""), "");
+    }
     /// The seed of a failing cell; 0 if the whole search finds none.
     std::uint64_t search() {
         call("set-guarantee", {{"value", "0"}});  // at-least-once
@@ -44,12 +63,6 @@ protected:
             EXPECT_THAT(part_of(found["page"], "coverage").dump(), HasSubstr("cells"));
             return 0;
         }
-    }
-    /// Empty if the page has no such block.
-    static Json part_of(const Json& page, const std::string& id) {
-        for (const Json& part : page.at("parts"))
-            if (part.value("id", "") == id) return part;
-        return Json::object();
     }
 
 private:
@@ -84,9 +97,16 @@ TEST_F(KeptWork, any_edits_and_reloads_keep_the_comments_the_variants_and_the_va
         auto random = core::RandomStream::named(seed, "editor");
         open({{"text", original}, {"variant", seed % 2 == 0 ? "safe" : ""}});
         std::map<std::string, std::string> entered;
+        std::string comments = original;
         for (int step = 0; step < 12; ++step) {
             const auto& [path, values] = fields[random.below(std::size(fields))];
             set(fmt::format("{}={}", path, entered[path] = values[random.below(values.size())]));
+            if (random.below(4) == 0) {
+                comments += fmt::format("# note {}\n", step);
+                call("edit", {{"text", text() + fmt::format("# note {}\n", step)}});
+            }
+            if (random.below(4) == 0) call("edit", {{"text", text() + "faults: ["}});
+            if (random.below(4) == 0) call(random.below(2) == 0 ? "course" : "audit");
             if (random.below(3) == 0) reload();
             if (random.below(3) > 0) continue;
             call("press", {{"entity", "button:undo"}});
@@ -94,16 +114,69 @@ TEST_F(KeptWork, any_edits_and_reloads_keep_the_comments_the_variants_and_the_va
         }
         reload();
         const std::string now = text();
-        EXPECT_EQ(std::ranges::count(now, '#'), std::ranges::count(original, '#')) << now;
+        EXPECT_EQ(std::ranges::count(now, '#'), std::ranges::count(comments, '#')) << now;
         EXPECT_THAT(now, HasSubstr("name: safe"));
-        const Json form = call("settings");
-        for (const Json& section : form["sections"])
-            for (const Json& field : section["fields"])
-                if (const auto own = entered.find(field["path"]); own != entered.end()) {
-                    EXPECT_EQ(field["value"], own->second) << own->first << now;
-                    entered.erase(own);
-                }
-        EXPECT_THAT(entered, testing::IsEmpty());
+        for (const auto& [path, value] : entered) EXPECT_EQ(setting(path), value) << path << now;
+    }
+}
+
+TEST_F(KeptWork, any_clicks_and_reloads_keep_the_faults_and_the_settings_of_the_sandbox) {
+    const char* paths[] = {R"(clients.producer-1.producer."linger.ms")",
+                           R"(clients.consumer-1.consumer."max.poll.records")",
+                           R"(cluster.topics.orders.config."flush.messages")"};
+    const char* controls[] = {"button:consumers:+", "button:acks:all", "button:acks:0",
+                              "button:topics:+", "button:play"};
+    const auto injected = [&] {
+        const Json steps = Json::parse(call("place")["sandbox"].get<std::string>())["steps"];
+        return std::ranges::count(steps, "inject", [](const Json& one) { return one[1]; });
+    };
+    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+        auto random = core::RandomStream::named(seed, "sandbox");
+        open({{"sandbox", ""}});
+        std::map<std::string, std::string> entered;
+        std::ptrdiff_t flushes = 0;
+        for (int step = 1; step <= 10; ++step) {
+            press(controls[random.below(std::size(controls))]);
+            if (const char* path = paths[random.below(std::size(paths))]; random.below(2) == 0) {
+                set(fmt::format("{}={}", path, entered[path] = std::to_string(step)));
+            } else {
+                flushes -= injected();  // a broker without dirty pages refuses
+                for (const char* entity : {"button:other", "node:broker-1", "use:act:disk.flush"})
+                    press(entity);
+                flushes += injected();
+            }
+            if (random.below(3) == 0)
+                for (const char* entity : {"button:undo", "button:redo"}) press(entity);
+            if (random.below(3) == 0) call("library");
+            if (random.below(3) == 0) reload();
+        }
+        reload();
+        const std::string saved = call("press", {{"entity", "button:save"}})["download"]["text"];
+        for (const auto& [path, value] : entered) EXPECT_EQ(setting(path), value) << path << saved;
+        EXPECT_EQ(injected(), flushes);
+        EXPECT_THAT(saved, HasSubstr("disk.flush"));
+    }
+}
+
+TEST_F(KeptWork, a_cluster_that_keeps_running_keeps_its_comments_and_variants) {
+    open({{"text", text_of("var.yaml")}});
+    call("prolong");
+    EXPECT_THAT(text(), testing::AllOf(HasSubstr("# fast!"), HasSubstr("name: safe"),
+                                       HasSubstr("audit.ended")));
+}
+
+TEST_F(KeptWork, an_audit_has_a_report_only_for_the_files_and_options_on_its_page) {
+    Json request{{"files", {{{"name", "producer.properties"}, {"text", "acks=0"}}}}};
+    const auto has_report = [&](const Json& action) {
+        request["action"] = action;
+        return !part_of(call("audit", request).at("page"), "auditReport").empty();
+    };
+    for (const Json& change : {Json{{"do", "set-client"}, {"value", "1"}},
+                               Json{{"do", "edit-file"}, {"target", "0"}, {"value", "acks=1"}},
+                               Json{{"do", "paste-file"}}}) {
+        EXPECT_TRUE(has_report({{"do", "start-search"}}));
+        EXPECT_TRUE(has_report(Json::object()));
+        EXPECT_FALSE(has_report(change)) << change;
     }
 }
 
@@ -180,6 +253,10 @@ TEST_F(KeptWork, a_link_shows_what_was_on_the_screen) {
     expect_the_same_after_a_reload();
     call("view", {{"view", 5}});
     expect_the_same_after_a_reload();
+    call("tab", {{"value", "inspector"}});
+    call("select", {{"value", "node:broker-1"}});
+    reload();
+    EXPECT_THAT(frame()["state"]["tabPage"].dump(), HasSubstr("broker-1"));
     EXPECT_EQ(open({{"scenario", "dup-lost-response"}, {"at", 0}})["at"], 0);
 }
 
@@ -194,12 +271,13 @@ TEST_F(KeptWork, a_lesson_asks_before_it_reveals_an_answer_and_shows_the_one_tha
     EXPECT_THAT(sure.at("answers").dump(), HasSubstr("revealed"));
 
     call("answers", {{"startsAfresh", true}});
-    EXPECT_EQ(call("course")["marks"], "");
+    EXPECT_EQ(part_of(call("course")["page"], "marks"), Json::object());
     open(question);
-    call("answer", {{"chosen", {1}}});
+    call("answer", {{"value", "1"}});
     open(question);
-    EXPECT_THAT(frame()["state"]["lesson"]["outcome"].dump(), HasSubstr("and it was wrong"));
-    EXPECT_THAT(call("course")["marks"].dump(), HasSubstr("0 of 1 answers right"));
+    EXPECT_THAT(part_of(frame()["state"]["lesson"]["page"], "lessonOutcome").dump(),
+                HasSubstr("and it was wrong"));
+    EXPECT_THAT(part_of(call("course")["page"], "marks").dump(), HasSubstr("0 of 1 answers right"));
 }
 
 TEST_F(KeptWork, a_problem_opens_where_the_score_has_its_number_and_names_records_as_cards_do) {

@@ -48,7 +48,7 @@ TEST_F(WebEngine, a_sandbox_link_opens_without_its_version_but_not_with_a_later_
     script.erase("version");
     script["topics"][0][0].erase(6);  // version 1 cannot send by hand
     EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], saved.dump());
-    script["version"] = 5;
+    script["version"] = 6;
     EXPECT_THAT(open({{"sandbox", script.dump()}}).value("error", ""), HasSubstr("newer"));
 }
 
@@ -121,7 +121,7 @@ TEST_F(WebEngine, each_view_of_a_run_is_a_different_picture) {
 
 TEST_F(WebEngine, a_dropped_record_has_that_word_in_its_producer_too) {
     open({{"lesson", "send-and-retry"}, {"step", 2}});
-    call("answer", {{"chosen", {2}}});
+    call("answer", {{"value", "2"}});
     call("next");
     const std::string drawn = frame()["panes"].dump();
     EXPECT_THAT(drawn, HasSubstr("#3"));
@@ -131,10 +131,11 @@ TEST_F(WebEngine, a_dropped_record_has_that_word_in_its_producer_too) {
 TEST_F(WebEngine, a_second_answer_does_not_replace_the_first) {
     for (const int chosen : {1, 0}) {
         open({{"lesson", "once-or-twice"}, {"step", 4}});
-        call("answer", {{"chosen", {chosen}}});
+        call("answer", {{"value", std::to_string(chosen)}});
         call("next");
         const Json state = frame()["state"];
-        EXPECT_EQ(state["lesson"]["answers"][chosen]["isChosen"], true);
+        EXPECT_EQ(part_of(state["lesson"]["page"], "answer" + std::to_string(chosen + 1))["isOn"],
+                  true);
         const Json file = Json::parse(state["answers"].get<std::string>());
         EXPECT_EQ(file["lessons"]["once-or-twice"]["steps"][3]["chosen"], Json::array({1}));
     }
@@ -143,7 +144,7 @@ TEST_F(WebEngine, a_second_answer_does_not_replace_the_first) {
 TEST_F(WebEngine, a_malformed_request_gets_an_error) {
     for (const char* request : {"", "[]", R"({"do": 1})", R"({"do": "next"})", R"({"do": "open"})",
                                 R"({"do": "open", "place": {"scenario": "../glossary"}})"})
-        EXPECT_TRUE(Json::parse(laboratory_.handle(request)).contains("error")) << request;
+        EXPECT_TRUE(Json::parse(laboratory_->handle(request)).contains("error")) << request;
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
+#include <optional>
 
 namespace brokerscope::sim::web {
 
@@ -16,7 +17,7 @@ class WebEngine : public testing::Test {
 protected:
     Json call(const std::string& name, Json request = Json::object()) {
         request["do"] = name;
-        return Json::parse(laboratory_.handle(request.dump()));
+        return Json::parse(laboratory_->handle(request.dump()));
     }
     Json open(const Json& place) { return call("open", {{"place", place}}); }
     Json frame(double seconds = 0, int width = 1366) {
@@ -27,8 +28,17 @@ protected:
         for (int i = 0; i < 3; ++i) frame(1);
     }
 
+    void restart() { laboratory_.emplace(Host{.scratch = folder_.path()}); }
+    /// Empty if the page has no such block.
+    static Json part_of(const Json& page, const std::string& id) {
+        if (page.value("id", "") == id) return page;
+        for (const Json& part : page.value("parts", Json::array()))
+            if (Json found = part_of(part, id); !found.empty()) return found;
+        return Json::object();
+    }
+
     test::TemporaryFolder folder_;
-    Laboratory laboratory_{{.scratch = folder_.path()}};
+    std::optional<Laboratory> laboratory_{Host{.scratch = folder_.path()}};
 };
 
 }  // namespace brokerscope::sim::web

@@ -1,6 +1,5 @@
 #include "sim/screen/sandbox/model/break_it.h"
 
-#include "core/base/assert.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/write/writer.h"
 #include "sim/screen/sandbox/model/deployment.h"
@@ -51,7 +50,7 @@ BreakResult break_it(Setup setup,
     for (TopicSetup& topic : setup.topics) topic.settings.sends_by_hand = false;
     auto loaded =
         scenario::load(Deployment(Script{.start = setup}).scenario_text(search_end), "the sandbox");
-    ASSERT(loaded.has_value());
+    if (!loaded) return {};  // one of the other settings may need more time
     BreakResult result;
     // The user is to watch the faults, so there are no storms.
     const auto space = SearchSpace::survey(

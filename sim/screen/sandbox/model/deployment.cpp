@@ -81,6 +81,7 @@ Deployment::Deployment(const Script& script, core::Instant until)
     : seed_(script.seed),
       brokers_(script.start.brokers),
       controllers_(script.start.controllers),
+      others_(script.start.others),
       broker_starts_(static_cast<std::size_t>(brokers_)),
       faults_(script.found) {
     for (const TopicSetup& topic : script.start.topics) add_topic(topic);
@@ -90,7 +91,7 @@ Deployment::Deployment(const Script& script, core::Instant until)
 }
 
 Setup Deployment::setup() const {
-    Setup setup{.brokers = brokers_, .topics = {}, .controllers = controllers_};
+    Setup setup{.brokers = brokers_, .topics = {}, .controllers = controllers_, .others = others_};
     for (const Topic& topic : topics_) {
         TopicSetup& same = setup.topics.emplace_back(
             TopicSetup{topic.settings, static_cast<int>(topic.producers.size()), {}});
@@ -217,6 +218,10 @@ std::optional<Refusal> Deployment::refuse(const Restart& restart) const {
     return is_node(restart.node) ? std::nullopt : std::optional(Refusal::not_a_target);
 }
 
+std::optional<Refusal> Deployment::refuse(const Inject& inject) const {
+    return refuse(Restart{inject.node});
+}
+
 // What a command does.
 
 void Deployment::apply(const Step& step) {
@@ -224,12 +229,15 @@ void Deployment::apply(const Step& step) {
     std::visit([&](const auto& one) { carry_out(one); }, step.command);
 }
 
-std::string Deployment::add_fault(std::string_view action, std::string_view end) {
+std::string Deployment::add_entry(std::string_view entry) {
     std::string id = fmt::format("action-{}", faults_.size() + 1);
-    faults_.push_back(fmt::format("{{id: {}, at: {}, do: {{{}}}{}{}}}", id,
-                                  scenario::to_string(now_ - core::Instant{}), action,
-                                  end.empty() ? "" : ", ", end));
+    faults_.push_back(fmt::format("{{id: {}, at: {}, {}}}", id,
+                                  scenario::to_string(now_ - core::Instant{}), entry));
     return id;
+}
+
+std::string Deployment::add_fault(std::string_view action, std::string_view end) {
+    return add_entry(fmt::format("do: {{{}}}{}{}", action, end.empty() ? "" : ", ", end));
 }
 
 void Deployment::retire(const Client& client) {
@@ -410,6 +418,11 @@ void Deployment::carry_out(const Strike& strike) {
                           strike.node);
     lasting_.emplace(strike.node, Lasting{strike.fault, add_fault(action)});
     if (strike.fault != Fault::isolate) note_down(strike.node, core::Instant::never());
+}
+
+void Deployment::carry_out(const Inject& inject) {
+    std::string id = add_entry(inject.entry);
+    if (inject.lasts) lasting_.emplace(inject.node, Lasting{std::nullopt, std::move(id)});
 }
 
 void Deployment::carry_out(const Restart& restart) {

@@ -32,6 +32,8 @@ enum class Refusal : std::uint8_t {
     script_is_full,
     catching_up,
     value_too_long,
+    not_possible_now,
+    does_not_fit,  ///< with an earlier fault or setting, the scenario would be invalid
 };
 
 struct Client {
@@ -99,12 +101,16 @@ public:
     /// A scenario file whose producers stop at `last_send`, and whose main phase lasts until `end`.
     std::string scenario_text(core::Instant end,
                               core::Instant last_send = core::Instant::never()) const;
+    /// Why that scenario cannot run. Only an `Inject` or one of `Setup::others` can be the cause.
+    std::optional<std::string> mistake() const;
+
     bool is_share_consumer(std::string_view node) const;
 
 private:
     std::string share_groups_text() const;
+    std::string with_other_settings(std::string text) const;
     struct Lasting {
-        Fault fault;
+        std::optional<Fault> fault;  ///< nothing: it was injected
         std::string id;
     };
 
@@ -113,6 +119,7 @@ private:
     std::optional<Refusal> refuse(const Send& send) const;
     std::optional<Refusal> refuse(const Strike& strike) const;
     std::optional<Refusal> refuse(const Restart& restart) const;
+    std::optional<Refusal> refuse(const Inject& inject) const;
     bool any_has_fault(const std::vector<Client>& clients) const;
     bool any_has_fault(const std::vector<Group>& groups) const;
     const Topic* topic_of_producer(std::string_view node) const;
@@ -123,6 +130,7 @@ private:
     void carry_out(const Send& send);
     void carry_out(const Strike& strike);
     void carry_out(const Restart& restart);
+    void carry_out(const Inject& inject);
     void resize_brokers(bool grows);
     void add_topic(const TopicSetup& setup);
     void create(const Topic& topic);
@@ -133,11 +141,13 @@ private:
     void note_down(std::string_view node, core::Instant back);
     /// Returns its ID.
     std::string add_fault(std::string_view action, std::string_view end = {});
+    std::string add_entry(std::string_view entry);
 
     core::Instant now_;
     std::uint64_t seed_;
     int brokers_;
     int controllers_;
+    std::map<std::string, std::string> others_;
     std::vector<core::Instant> broker_starts_;
     std::vector<std::string> removals_;  ///< the faults that keep removed brokers down
     std::vector<Topic> topics_;

@@ -76,6 +76,7 @@ std::optional<Refusal> Sandbox::refusal_by_cluster(const Command& command) const
         return run_->is_running(node) ? std::nullopt : std::optional(Refusal::node_is_down);
     };
     if (const auto* send = std::get_if<Send>(&command)) return needs_process(send->producer);
+    if (std::holds_alternative<Inject>(command)) return std::nullopt;  // its menu knows
     if (const auto* restart = std::get_if<Restart>(&command))
         return deployment_.has_fault(restart->node) ? std::nullopt : needs_process(restart->node);
     if (const auto* strike = std::get_if<Strike>(&command)) {
@@ -120,34 +121,42 @@ Command Sandbox::planned(Command command) const {
     return command;
 }
 
-std::optional<Refusal> Sandbox::perform(const Command& command) {
-    if (const auto refused = refusal(command)) return refused;
+/// The voters of a quorum and the type of a group cannot change while the cluster runs.
+std::optional<Script> Sandbox::fresh_start_for(const Command& command) const {
+    Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
     if (const auto* resize = std::get_if<Resize>(&command);
         resize != nullptr && resize->of == Resize::Of::controllers) {
-        Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
         fresh.start.controllers += resize->grows ? 1 : -1;
-        replace(std::move(fresh), opening, opening);
+        return fresh;
+    }
+    const auto* change = std::get_if<Configure>(&command);
+    if (change == nullptr) return std::nullopt;
+    Settings& settings = fresh.start.topics[change->topic].settings;
+    return std::exchange(settings, change->settings).share_groups != change->settings.share_groups
+               ? std::optional(std::move(fresh))
+               : std::nullopt;
+}
+
+std::optional<Refusal> Sandbox::perform(const Command& command) {
+    if (const auto refused = refusal(command)) return refused;
+    if (std::optional<Script> fresh = fresh_start_for(command)) {
+        if (Deployment(*fresh).mistake()) return Refusal::does_not_fit;
+        replace(*std::move(fresh), opening, opening);
         return std::nullopt;
     }
-    if (const auto* change = std::get_if<Configure>(&command);
-        change != nullptr && change->settings.share_groups !=
-                                 deployment_.topics()[change->topic].settings.share_groups) {
-        Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
-        fresh.start.topics[change->topic].settings = change->settings;
-        replace(std::move(fresh), opening, opening);
-        return std::nullopt;
-    }
-    remember();
     constexpr std::int64_t tick = core::milliseconds(1).ns;
     const Step step{core::Instant{(state_.now.ns / tick + 1) * tick}, planned(command)};
+    Deployment next = deployment_;
+    next.apply(step);
+    const bool is_new_text =
+        next.revision() != deployment_.revision() || std::holds_alternative<Inject>(command);
+    if (is_new_text && next.mistake()) return Refusal::does_not_fit;
+    remember();
     const bool had_future = std::erase_if(state_.script.steps, [&](const Step& one) {
                                 return one.time > state_.now;
                             }) > 0;
     state_.script.steps.push_back(step);
     state_.now = state_.live = step.time;
-
-    Deployment next = deployment_;
-    next.apply(step);
     if (had_future || next.revision() != deployment_.revision() ||
         next.faults().size() != deployment_.faults().size() + 1) {
         replay();

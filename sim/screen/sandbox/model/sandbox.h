@@ -73,6 +73,7 @@ private:
 
     std::optional<Refusal> refusal_by_cluster(const Command& command) const;
     std::optional<Refusal> refusal_of_topic(std::size_t topic, int brokers_needed) const;
+    std::optional<Script> fresh_start_for(const Command& command) const;
     Command planned(Command command) const;
     void remember();
     void restore(std::deque<State>& from, std::deque<State>& to);

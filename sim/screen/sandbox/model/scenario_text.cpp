@@ -1,6 +1,8 @@
 // A deployment as a scenario file. See deployment.h.
 
+#include "sim/scenario/load.h"
 #include "sim/scenario/values.h"
+#include "sim/screen/document/text_edits.h"
 #include "sim/screen/sandbox/model/deployment.h"
 
 #include <fmt/format.h>
@@ -36,17 +38,13 @@ std::string producer_text(const DeclaredClient& client, core::Instant end) {
 }
 
 std::string consumer_text(const DeclaredClient& client) {
-    const CommitMode commit = client.settings.commit;
     return fmt::format(
         "    consumer: {{group.id: {0}, auto.offset.reset: earliest, metadata.max.age.ms: 3s,\n"
         "               session.timeout.ms: 8s, heartbeat.interval.ms: 1s, request.timeout.ms: "
         "10s}}\n"
         "    subscribe: [{1}]\n"
         "    process: {{takes: 350ms, effect: work-of-{0}, commit: {2}}}\n",
-        client.group, client.topic,
-        commit == CommitMode::after    ? "after"
-        : commit == CommitMode::before ? "before"
-                                       : "auto");
+        client.group, client.topic, commit_words[std::to_underlying(client.settings.commit)]);
 }
 
 std::string share_consumer_text(const DeclaredClient& client) {
@@ -85,6 +83,38 @@ std::string Deployment::share_groups_text() const {
     for (const std::string& group : share_groups_)
         text += fmt::format("    {}: {{share.auto.offset.reset: earliest}}\n", group);
     return text;
+}
+
+std::string Deployment::with_other_settings(std::string text) const {
+    for (const auto& [path, value] : others_) {
+        const std::string_view role = std::string_view(path).substr(0, path.find('.'));
+        const std::string_view key = std::string_view(path).substr(role.size() + 1);
+        const auto set = [&](const std::string& owner) {
+            text = with_setting_in_text(text, fmt::format("{}.{}={}", owner, key, value))
+                       .value_or(text);
+        };
+        if (role == "cluster") set("cluster");
+        if (role == "topics") {
+            for (const Topic& topic : initial_topics_) set("cluster.topics." + topic.name);
+            for (std::size_t i = 0; i < faults_.size(); ++i)
+                if (faults_[i].contains("do: {create-topic: "))
+                    set(fmt::format("faults.{}.do.create-topic", i));
+        }
+        for (const DeclaredClient& client : clients_) {
+            const bool is_for_other_type =
+                share_groups_.contains(client.group)
+                    ? key.starts_with("consumer.") || key.starts_with("process.commit")
+                    : key.starts_with("share-consumer.");
+            if (role == (client.group.empty() ? "producers" : "consumers") && !is_for_other_type)
+                set("clients." + client.node);
+        }
+    }
+    return text;
+}
+
+std::optional<std::string> Deployment::mistake() const {
+    const auto loaded = scenario::load(scenario_text(time_max), "the sandbox");
+    return loaded ? std::nullopt : std::optional(loaded.error().list().front().message);
 }
 
 std::string Deployment::scenario_text(core::Instant end, core::Instant last_send) const {
@@ -135,12 +165,12 @@ std::string Deployment::scenario_text(core::Instant end, core::Instant last_send
     if (!faults_.empty()) text += "faults:\n";
     for (const std::string& fault : faults_) text += fmt::format("  - {}\n", fault);
     // A scenario ends early when no client has work, as when every producer has crashed.
-    if (end == time_max)
+    if (end == time_max || (lasting_.empty() && !faults_.empty()))
         text += "until: {audit.ended: {}}\n";
     else if (!lasting_.empty())
         text +=
             fmt::format("  - {{at: {}, do: {{heal: all}}}}\n", time_text(end - core::seconds(1)));
-    return text + "expect: {}\n";
+    return with_other_settings(text + "expect: {}\n");
 }
 
 }  // namespace brokerscope::sim::sandbox

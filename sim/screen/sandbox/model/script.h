@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -36,6 +37,7 @@ inline constexpr int users = 12;
 enum class Acks : std::uint8_t { none, leader, all };
 inline constexpr std::array<std::string_view, 3> acks_words{"0", "1", "all"};
 enum class CommitMode : std::uint8_t { automatic, before, after };
+inline constexpr std::array<std::string_view, 3> commit_words{"auto", "before", "after"};
 
 /// What is configured for a topic and its clients.
 struct Settings {
@@ -66,6 +68,9 @@ struct Setup {
     int brokers = 2;
     std::vector<TopicSetup> topics{TopicSetup{}};
     int controllers = 1;
+    /// The settings that have no control, as YAML by path. A path starts with `cluster`, or with
+    /// `topics`, `producers` or `consumers`, and then holds for all of those. See start_settings.h.
+    std::map<std::string, std::string> others = {};
     friend bool operator==(const Setup&, const Setup&) = default;
 };
 
@@ -103,7 +108,14 @@ struct Strike {
 struct Restart {
     std::string node;
 };
-using Command = std::variant<Resize, Configure, Send, Strike, Restart>;
+/// Any other fault of a scenario.
+struct Inject {
+    std::string node;    ///< whose menu has offered it
+    std::string entry;   ///< of `faults`, from `do:` on and without the closing brace
+    bool lasts = false;  ///< until a `Restart` of the node
+};
+
+using Command = std::variant<Resize, Configure, Send, Strike, Restart, Inject>;
 
 struct Step {
     core::Instant time;

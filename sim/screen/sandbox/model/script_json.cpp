@@ -1,7 +1,7 @@
 #include "sim/screen/sandbox/model/script_json.h"
 
-#include "sim/scenario/load.h"
 #include "sim/screen/sandbox/model/deployment.h"
+#include "sim/screen/sandbox/model/start_settings.h"
 
 #include <nlohmann/json.hpp>
 
@@ -15,15 +15,14 @@ namespace {
 
 using Json = nlohmann::json;
 
-/// Version 2 has no share groups, and 1 also no reassignments and no sending by hand. Links of
-/// release 0.2.0 do not state it.
-constexpr int script_version = 4;
+/// Version 4 has no `Inject` and no `Setup::others`, 2 also no share groups, and 1 also no
+/// reassignments and no sending by hand. Links of release 0.2.0 do not state it.
+constexpr int script_version = 5;
 /// Version 4 adds only this member. Release 0.4.0 needs it to open a sandbox, and nothing else
 /// does.
 constexpr std::pair<const char*, int> member_of_version_4{"behavior_level", 4};
 
 // In the order of the enumerators.
-constexpr std::array<std::string_view, 3> commit_words{"auto", "before", "after"};
 constexpr std::array<std::string_view, 5> thing_words{"brokers", "topics", "producers", "groups",
                                                       "consumers"};
 constexpr std::array<std::string_view, 6> fault_words{"crash", "power-loss",   "isolate",
@@ -54,6 +53,8 @@ Json json_of(const Step& step) {
     }
     if (const auto* one = std::get_if<Strike>(&step.command))
         return {at, fault_words[std::to_underlying(one->fault)], one->node};
+    if (const auto* one = std::get_if<Inject>(&step.command))
+        return {at, "inject", one->node, one->entry, one->lasts};
     return {at, "restart", std::get<Restart>(step.command).node};
 }
 
@@ -67,6 +68,8 @@ public:
                       .found = json.at("found"),
                       .steps = {}};
         script.start.controllers = count(json.value("controllers", Json(1)), 1, controllers_max);
+        script.start.others = json.value("others", script.start.others);
+        for (const auto& [path, value] : script.start.others) is_valid_ &= is_other_setting(path);
         check_list(json.at("topics"), topics_max);
         for (const Json& topic : json.at("topics"))
             script.start.topics.push_back(setup(topic, script.start.brokers));
@@ -78,8 +81,11 @@ public:
             if (!is_valid_ || deployment.refusal(step.command)) return std::nullopt;
             deployment.apply(step);
             script.steps.push_back(step);
+            // Undo can return to any step.
+            if (std::holds_alternative<Inject>(step.command) && deployment.mistake())
+                return std::nullopt;
         }
-        if (!scenario::load(deployment.scenario_text(time_max), "the link")) return std::nullopt;
+        if (deployment.mistake()) return std::nullopt;
         return script;
     }
 
@@ -148,6 +154,7 @@ private:
         if (verb == "set") return change(entry);
         if (verb == "send")
             return Send{entry.at(2), entry.at(3), entry.size() > 4 ? entry.at(4) : Json("")};
+        if (verb == "inject") return Inject{entry.at(2), entry.at(3), entry.at(4)};
         if (verb == "restart") return Restart{entry.at(2)};
         return Strike{word<Fault>(entry.at(1), fault_words), entry.at(2)};
     }
@@ -163,11 +170,20 @@ std::string script_text(const Script& script) {
         topics.push_back({json_of(topic.settings), topic.producers, topic.groups});
     Json steps = Json::array();
     for (const Step& step : script.steps) steps.push_back(json_of(step));
-    const Json all{
-        {"version", script_version},       {member_of_version_4.first, member_of_version_4.second},
-        {"brokers", script.start.brokers}, {"controllers", script.start.controllers},
-        {"topics", std::move(topics)},     {"seed", script.seed},
-        {"found", script.found},           {"steps", std::move(steps)}};
+    // A site of an earlier release can then open every link that needs nothing new.
+    const bool fits_version_4 =
+        script.start.others.empty() && std::ranges::none_of(script.steps, [](const Step& step) {
+            return std::holds_alternative<Inject>(step.command);
+        });
+    Json all{{"version", fits_version_4 ? 4 : script_version},
+             {member_of_version_4.first, member_of_version_4.second},
+             {"brokers", script.start.brokers},
+             {"controllers", script.start.controllers},
+             {"topics", std::move(topics)},
+             {"seed", script.seed},
+             {"found", script.found},
+             {"steps", std::move(steps)}};
+    if (!fits_version_4) all["others"] = script.start.others;
     return all.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 

@@ -19,7 +19,6 @@ enum class Request : std::uint8_t {
     list_problems,  ///< open the run as a document, on the problem of the `focus()`
     ask_for_value,  ///< then `set_value`
     choose,         ///< show the `menu()`, and press the entity of the chosen entry
-    list_faults,    ///< open the run as a document, and list the actions on the `menu()`'s node
 };
 
 /// What the host's own controls decide.

@@ -143,7 +143,6 @@ Request Screen::press_button(std::string_view id) {
     if (id == "key") return Request::ask_for_key;
     if (id == "value") return Request::ask_for_value;
     if (id == "trace") return focus() ? Request::list_problems : Request::none;
-    if (id == "all-faults") return Request::list_faults;
     const bool is_searching = std::holds_alternative<Searching>(state_.subject);
     if (id == "break") {
         state_.subject = Searching{};
@@ -191,9 +190,9 @@ Request Screen::press(std::string_view entity, double across) {
         seek(core::Instant{static_cast<std::int64_t>(end * std::clamp(across, 0.0, 1.0))});
     } else if (entity.starts_with("node:")) {
         request = press_node(std::string(rest.substr(0, rest.find('#'))));
-    } else if (const auto* shown = std::get_if<ShownNode>(&state_.subject);
+    } else if (auto* shown = std::get_if<ShownNode>(&state_.subject);
                shown != nullptr && entity.starts_with("use:")) {
-        if (const auto tool = stage::tool_named(rest)) perform(command_of(*tool, shown->node));
+        request = press_menu(rest, *shown);
     } else if (entity.starts_with("partition:") || entity.starts_with("row:")) {
         zoom_to(static_cast<int>(std::min<std::size_t>(number_in(entity), partitions_max)));
     } else if (entity.starts_with("group:")) {

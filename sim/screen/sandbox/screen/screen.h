@@ -5,6 +5,7 @@
 #include "sim/picture/scene/drawing/draw_list.h"
 #include "sim/picture/scene/drawing/theme.h"
 #include "sim/picture/scene/motion.h"
+#include "sim/screen/document/settings_page.h"
 #include "sim/screen/sandbox/model/break_it.h"
 #include "sim/screen/sandbox/model/sandbox.h"
 #include "sim/screen/sandbox/screen/view_state.h"
@@ -54,6 +55,11 @@ public:
     std::optional<Inquiry> take_inquiry(std::string_view language);
     void show_answer(const Inquiry& inquiry, Diagnosis answer);
 
+    /// Every setting, as a page. A change holds from the start of the run.
+    ui::Block settings_page(std::string_view language) const;
+    /// False if `action` is not for that page.
+    bool edit_settings(const ui::Action& action, std::string_view language);
+
     /// Shows another script at `now`, with the clock stopped.
     void open(Script script, core::Instant now, core::Instant live);
     /// The topic and the zoom, for a link, and the other way around.
@@ -71,6 +77,7 @@ private:
 
     void play(double seconds);
     Request press_node(const std::string& node);
+    Request press_menu(std::string_view entry, ShownNode& shown);
     Request press_button(std::string_view id);
     void move_in_time(std::string_view id);
     void perform(const Command& command);
@@ -96,6 +103,7 @@ private:
 
     Sandbox sandbox_;
     ViewState state_;
+    ui::SettingsState settings_;
     /// During a retrial, the run without the fix. It keeps pace, so that the comparison is fair.
     std::unique_ptr<Playthrough> baseline_;
     core::Instant known_until_;  // harm up to here gets no callout

@@ -1,6 +1,6 @@
 // What the screen reports to its host. See hosted_screen.h.
-#include "sim/screen/sandbox/model/remedy.h"
 #include "sim/screen/sandbox/model/saved_sandbox.h"
+#include "sim/screen/sandbox/model/start_settings.h"
 #include "sim/screen/sandbox/screen/controls.h"
 #include "sim/screen/sandbox/screen/screen.h"
 
@@ -24,17 +24,22 @@ Status Screen::status() const {
             .can_redo = sandbox_.can_redo()};
 }
 
-Menu Screen::menu(std::string_view language) const {
-    const auto* shown = std::get_if<ShownNode>(&state_.subject);
-    if (shown == nullptr) return {};
-    Menu offered{shown->node};
-    for (std::size_t i = 0; i < std::to_underlying(Tool::other); ++i)
-        if (const auto tool = static_cast<Tool>(i);
-            !sandbox_.refusal(command_of(tool, shown->node)))
-            offered.entries.push_back({"use:" + std::string(stage::tool_ids[i]),
-                                       std::string(title_of(tool).in(language))});
-    offered.entries.push_back({"button:all-faults", std::string(msg("All faults…").in(language))});
-    return offered;
+ui::Block Screen::settings_page(std::string_view language) const {
+    // The sandbox has its own only after a replay.
+    const Deployment deployment(sandbox_.script(), sandbox_.now());
+    return ui::live_settings_page(
+        form_of(deployment.setup(), shown_topic(deployment, state_), settings_.filter, language),
+        settings_, Speech(language));
+}
+
+bool Screen::edit_settings(const ui::Action& action, std::string_view language) {
+    if (action.verb != ui::Verb::set) return settings_.take(action);
+    auto changed = with_settings(sandbox_.script(), std::array{ui::setting_of(action)}, language);
+    settings_.refusal = changed ? "" : changed.error();
+    if (!changed) return true;
+    sandbox_.replace(*std::move(changed), sandbox_.now(), sandbox_.live());
+    forget_subject();
+    return true;
 }
 
 std::string Screen::scenario_text() const { return sandbox_.scenario_text(); }
@@ -82,7 +87,8 @@ void Screen::show_answer(const Inquiry& inquiry, Diagnosis answer) {
     // The scenario continues past the sandbox's latest moment.
     std::erase_if(answer.steps,
                   [&](const PlainAnswer::Step& step) { return step.time > sandbox_.live(); });
-    shown->can_try_fix = answer.fix && with_fix(sandbox_.script(), answer.fix->settings);
+    shown->can_try_fix =
+        answer.fix && with_settings(sandbox_.script(), answer.fix->settings, inquiry.language);
     shown->answer = std::move(answer);
 }
 

@@ -1,7 +1,7 @@
 // Which record the callout is about, its answer, and the rerun with its fix. See screen.h.
 
 #include "sim/scenario/format/forms.h"
-#include "sim/screen/sandbox/model/remedy.h"
+#include "sim/screen/sandbox/model/start_settings.h"
 #include "sim/screen/sandbox/screen/controls.h"
 #include "sim/screen/sandbox/screen/pad.h"
 #include "sim/screen/sandbox/screen/screen.h"
@@ -171,7 +171,7 @@ void Screen::try_fix() {
     const ShownRecord* shown = state_.shown_record();
     if (shown == nullptr || !shown->harm || !shown->answer || !shown->answer->fix) return;
     const Diagnosis& answer = *shown->answer;
-    std::optional<Script> fixed = with_fix(sandbox_.script(), answer.fix->settings);
+    auto fixed = with_settings(sandbox_.script(), answer.fix->settings, shown->language);
     if (!fixed) return;
     // The cursor may be on an earlier step, where neither the harm nor its fault has happened yet.
     const core::Instant asked = std::max(shown->opened.value_or(core::Instant{}), sandbox_.now());

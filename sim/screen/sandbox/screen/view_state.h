@@ -26,7 +26,7 @@ struct ShownRecord {
     bool is_explained = false;
     std::string language = {};  ///< in which the host was asked; empty: it has not been yet
     std::optional<Diagnosis> answer = {};
-    bool can_try_fix = false;  ///< the sandbox has controls for the answer's fix
+    bool can_try_fix = false;  ///< the sandbox can have the answer's fix
     /// The whole answer is open. Its steps move the cursor, which returns to this moment.
     std::optional<core::Instant> opened = {};
 
@@ -36,6 +36,10 @@ struct ShownRecord {
 };
 struct ShownNode {
     std::string node;
+    // What its menu lists: the actions on this link or replica instead of those on the node, and
+    // the ways to do this action instead of the actions.
+    std::string part = {};
+    std::string act = {};
 };
 /// The run is being repeated with a fix, up to where it had been.
 struct Retrial {

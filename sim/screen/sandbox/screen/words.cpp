@@ -64,6 +64,8 @@ std::string Words::refusal(Refusal refusal) const {
             return say("A value can have at most {} bytes.", value_bytes_max);
         case Refusal::script_is_full:
             return say("This run has reached its limit. Save it, then reset the sandbox.");
+        case Refusal::not_possible_now: return say("This action is not possible now.");
+        case Refusal::does_not_fit: return say("This does not fit an earlier fault or setting.");
         case Refusal::catching_up: return say("The run is still being replayed.");
     }
     return {};
@@ -97,6 +99,8 @@ std::string Words::effect(const Command& command, const Settings& before) const 
         resize != nullptr && resize->of == Resize::Of::controllers)
         return say(
             "The voters are static, so the cluster starts again. A majority must be running.");
+    if (const auto* inject = std::get_if<Inject>(&command); inject != nullptr && inject->lasts)
+        return say("This lasts until you use Restart on {}.", inject->node);
     const auto* strike = std::get_if<Strike>(&command);
     if (strike == nullptr) return {};
     if (strike->fault != Fault::drop_request && strike->fault != Fault::drop_response)

@@ -3,6 +3,7 @@
 #include "sim/screen/document/settings_form.h"
 #include "sim/scenario/load.h"
 #include "sim/screen/document/setting_meanings.h"
+#include "sim/screen/document/settings_page.h"
 #include "sim/session/library.h"
 
 #include <gmock/gmock.h>
@@ -10,6 +11,10 @@
 
 namespace brokerscope::sim {
 namespace {
+
+std::string change_of(const SettingField& field, const std::string& text) {
+    return ui::setting_of({ui::Verb::set, text, field.path});
+}
 
 using testing::HasSubstr;
 
@@ -67,15 +72,15 @@ TEST(SettingsForm, shows_what_holds_if_a_setting_is_not_set) {
 
 TEST(SettingsForm, a_change_keeps_the_comments_or_is_refused) {
     const SettingField flush = field_in(shop(), "topic orders flush.messages");
-    const RunDocument changed = with_setting(shop(), flush.change_to("1")).value();
+    const RunDocument changed = with_setting(shop(), change_of(flush, "1")).value();
     EXPECT_EQ(changed.path, "shop.yaml");
     EXPECT_THAT(changed.text, HasSubstr("{replication.factor: 3, config: {flush.messages: 1}}"));
     EXPECT_THAT(changed.text, HasSubstr("{acks: 1}  # for speed"));
     EXPECT_EQ(
-        field_in(with_setting(changed, flush.change_to("")).value(), "topic orders flush.messages")
+        field_in(with_setting(changed, change_of(flush, "")).value(), "topic orders flush.messages")
             .value,
         "");
-    EXPECT_THAT(with_setting(shop(), flush.change_to("often")).error(),
+    EXPECT_THAT(with_setting(shop(), change_of(flush, "often")).error(),
                 HasSubstr("flush.messages"));
 }
 
@@ -84,7 +89,7 @@ TEST(SettingsForm, a_change_that_the_variant_overrides_still_takes_effect) {
     safe.variant = "safe";
     const SettingField acks = field_in(safe, "producer shop acks");
     EXPECT_EQ(acks.value, "all");
-    const RunDocument changed = with_setting(safe, acks.change_to("0")).value();
+    const RunDocument changed = with_setting(safe, change_of(acks, "0")).value();
     EXPECT_EQ(field_in(changed, "producer shop acks").value, "0");
     EXPECT_EQ(changed.path, "shop.yaml");
     EXPECT_THAT(changed.text, HasSubstr("{acks: 1}  # for speed"));
@@ -101,7 +106,7 @@ TEST(SettingsForm, adds_and_removes_topics_and_clients) {
                 HasSubstr("taken"));
 
     const auto removal = [&](const std::string& filter) {
-        return settings_form(document, filter, "en").sections.at(0).removal;
+        return settings_form(document, filter, "en").sections.at(0).removal + "=null";
     };
     EXPECT_THAT(with_setting(document, removal("topic refunds")).error(), HasSubstr("refunds"));
     for (const std::string filter : {"consumer consumer-1", "producer producer-1", "topic refunds"})
@@ -117,7 +122,7 @@ TEST(SettingsForm, every_library_value_can_be_entered_as_it_is_shown) {
         for (const SettingSection& section : settings_form(document, "", "en").sections)
             for (const SettingField& field : section.fields) {
                 EXPECT_NE(field.meaning, "") << field.path;
-                const auto same = with_setting(document, field.change_to(field.value));
+                const auto same = with_setting(document, change_of(field, field.value));
                 ASSERT_TRUE(same) << entries[i].id << ' ' << field.path << ": " << same.error();
                 EXPECT_TRUE(load(*same, "en").value() == load(document, "en").value())
                     << field.path;

@@ -1,5 +1,5 @@
 brokerscope_test(sim/screen/sandbox
-    SOURCES causes_test.cpp exposure_test.cpp picture_test.cpp random_actions_test.cpp sandbox_test.cpp
+    SOURCES causes_test.cpp everything_test.cpp exposure_test.cpp picture_test.cpp random_actions_test.cpp sandbox_test.cpp
             saved_test.cpp score_test.cpp
     DEPENDS sim/screen/sandbox/screen sim/screen/sandbox/model sim/run sim/scenario
     LIBRARIES fmt::fmt)

@@ -61,7 +61,7 @@ TEST(SandboxLink, of_every_version_has_the_same_commands) {
     for (const char* head : {R"("version":3,)", R"("version":4,"behavior_level":2,)"})
         EXPECT_EQ(script_text(parse_script(link(head)).value()),
                   script_text(parse_script(link("")).value()));
-    const std::string later = link(R"("version":5,)");
+    const std::string later = link(R"("version":6,)");
     EXPECT_FALSE(parse_script(later));
     EXPECT_TRUE(is_later_script(later));
 }

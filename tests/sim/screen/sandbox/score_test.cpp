@@ -115,18 +115,23 @@ TEST(SandboxScore, has_the_records_of_the_saved_file_even_if_a_producer_is_down)
 
 // A record in flight, or in the hands of a consumer that has committed it, is not lost yet.
 TEST(SandboxScore, counts_every_sent_record_and_never_takes_back_a_loss) {
-    for (const std::uint64_t seed : test::property_seeds(25)) {
+    // A committed offset that fails validation, a seek before a revocation, and two owners at once.
+    std::vector<std::uint64_t> seeds{1053, 1098, 1101};
+    seeds.append_range(test::property_seeds(25));
+    for (const std::uint64_t seed : seeds) {
         SCOPED_TRACE(fmt::format("seed {}", seed));
-        std::set<sim::RecordId> lost;
+        std::vector<sim::Harm> losses;
         settled_sandbox(seed, [&](const Sandbox& sandbox) {
             const LiveAccount& account = sandbox.account();
             ASSERT_EQ(account.scores()[Score::sent], std::ssize(sandbox.run().sent_records()));
             ASSERT_EQ(account.scores()[Score::skipped], 0);
-            for (const sim::RecordId record : std::exchange(lost, {}))
-                EXPECT_EQ(account.term_of(record), Score::lost)
-                    << record.number.value << " at " << sandbox.now().ns << sandbox.scenario_text();
-            for (const sim::Harm& harm : account.harms())
-                if (harm.is_loss()) lost.insert(harm.record);
+            for (const sim::Harm& loss : std::exchange(losses, {}))
+                EXPECT_EQ(account.term_of(loss.record), Score::lost)
+                    << fmt::format("#{}, harm {} since {} ns at offset {}, now {} ns\n",
+                                   loss.record.number.value, std::to_underlying(loss.kind),
+                                   loss.time.ns, loss.offset.value, sandbox.now().ns)
+                    << sandbox.scenario_text();
+            std::ranges::copy_if(account.harms(), std::back_inserter(losses), &sim::Harm::is_loss);
         });
     }
 }

@@ -1,0 +1,26 @@
+#pragma once
+// How the blocks of a page look in the GUI.
+
+#include "sim/picture/scene/drawing/theme.h"
+#include "sim/screen/page/page.h"
+
+#include <QString>
+
+#include <cstdint>
+
+namespace brokerscope::gui {
+
+enum class PageLook : std::uint8_t {
+    panel,  ///< next to the stage, about the open run
+    form,   ///< the same without a run
+    strip,  ///< below a lesson's stage
+    sheet,  ///< the whole window
+};
+
+/// `letters` is the height of ordinary letters; 0: the theme's.
+QString pageStyleOf(const sim::scene::Theme& theme, PageLook look, int letters);
+
+/// As rich text.
+QString styledText(std::string_view text, sim::ui::Tone tone, const sim::scene::Theme& theme);
+
+}  // namespace brokerscope::gui
