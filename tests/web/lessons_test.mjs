@@ -110,7 +110,7 @@ await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed
     site.visit('once-or-twice.html', desktop, async page => {
       let challenges = 0
       await play(page, 'once', () => (challenges++ === 0 ? dropResponse : claimImpossible)(page))
-      await page.getByRole('link', { name: 'Course' }).click()
+      await page.locator('[data-id=toCourse]').click()
       await page.getByRole('searchbox').fill('duplicate after a retry')
       await page.locator('[data-id=found]').getByText('finished').waitFor()
       await shoot(page, 'course-search')

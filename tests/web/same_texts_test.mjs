@@ -29,7 +29,7 @@ const tidy = texts => texts.map(text => text.replace(/^› |\u200B/g, '').trim()
 
 const entities = { lt: '<', gt: '>', amp: '&', quot: '"' }
 const withoutMarkup = text => !/<[ab] /.test(text) ? text
-  : text.replace(/<[^>]*>/g, '').replace(/&(\w+);/g, (_, name) => entities[name])
+  : text.replaceAll('<br>', '\n').replace(/<[^>]*>/g, '').replace(/&(\w+);/g, (_, name) => entities[name])
 
 /** A dump lists widgets depth first. A page ends at the bar of its tab widget, or at a picture. */
 function textsOfPanel(file, first) {
@@ -45,7 +45,9 @@ function textsOfPanel(file, first) {
 /** In the page. */
 function textsOfBlocks(root) {
   const leaves = '.is-text, .is-button, .is-fold, :is(.is-entry, .is-answer) > *, label span, input:not(label *), textarea, select, tbody tr'
-  return [...root.querySelectorAll(leaves)].map(one =>
+  // The GUI keeps this card in view, below the rest.
+  const isPinned = one => Number(one.closest('.is-card.primary') !== null)
+  return [...root.querySelectorAll(leaves)].sort((a, b) => isPinned(a) - isPinned(b)).map(one =>
     one.cells ? [...one.cells].map(cell => cell.textContent).join(' | ') : one.tagName === 'BUTTON' ? one.textContent : one.value ?? one.textContent)
 }
 

@@ -117,6 +117,7 @@ private:
             std::erase_if(tracks, [&](const Track& other) { return other.id == track.id; });
             tracks.insert(tracks.begin(), track);
         }
+        if (library_.course.title.in("en").empty()) library_.course.title = course->title;
         put_first(std::move(course->modules));
     }
 

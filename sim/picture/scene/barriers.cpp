@@ -19,7 +19,7 @@ using scenario::NodeRefs;
 
 /// The nodes that stand on one side of a fault, by their roles now. The fault met who had the role
 /// when it struck; the trace does not tell that of sides.
-std::vector<std::string> resolve(const NodeRefs& refs, const Moment& moment) {
+std::vector<std::string> resolve(const NodeRefs& refs, const FaultMoment& moment) {
     std::vector<std::string> out;
     for (const NodeRef& ref : refs)
         for (std::string& node : nodes_named(ref, moment.scenario, moment.view))
@@ -33,7 +33,7 @@ bool has(const std::vector<std::string>& list, std::string_view node) {
 
 }  // namespace
 
-Barriers::Barriers(const Moment& moment) {
+Barriers::Barriers(const FaultMoment& moment) {
     const auto add = [&](std::vector<std::string> from, std::vector<std::string> to, Barrier kind,
                          bool both) {
         if (both) spans_.push_back({to, from, kind});

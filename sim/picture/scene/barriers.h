@@ -1,7 +1,7 @@
 #pragma once
 // What faults do to the ways between nodes at the cursor: cut, one-way, slow, isolated.
 
-#include "sim/picture/scene/moment.h"
+#include "sim/picture/scene/lasting_faults.h"
 
 #include <string>
 #include <string_view>
@@ -13,7 +13,7 @@ enum class Barrier : std::uint8_t { none, slow, cut };
 
 class Barriers {
 public:
-    explicit Barriers(const Moment& moment);
+    explicit Barriers(const FaultMoment& moment);
 
     /// What lies between two nodes in this direction.
     Barrier between(std::string_view from, std::string_view to) const;

@@ -17,7 +17,7 @@ const scenario::Action* drawn(const scenario::Action& action, std::string_view w
 
 }  // namespace
 
-std::vector<LastingFault> lasting_faults(const Moment& moment) {
+std::vector<LastingFault> lasting_faults(const FaultMoment& moment) {
     std::vector<LastingFault> lasting;
     for (const FaultView& seen : moment.view.faults()) {
         if (seen.ended || seen.fired == 0) continue;

@@ -50,7 +50,8 @@ void draw_links(Pad& pad, const Router& router) {
     for (const ConnectionView& one : source.view.connections())
         idle.insert(std::minmax({source.text(one.from), source.text(one.to)}));
     for (const auto& link : links) idle.erase(link);
-    if (idle.size() <= idle_max) links.insert(links.end(), idle.begin(), idle.end());
+    if (idle.size() <= idle_max && !source.is_live)
+        links.insert(links.end(), idle.begin(), idle.end());
     std::vector<Rect> signs;  // they stand still while messages pass
     std::vector<Rect> taken;
     for (const scene::Entity& one : pad.list.entities)

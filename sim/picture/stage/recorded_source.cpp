@@ -19,8 +19,8 @@ RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& l
              look.language),
       moment_(moment),
       labels_(moment, options.zoom_hides_clients ? options.zoomed_topic() : ""),
-      barriers_(moment),
-      disks_(moment),
+      barriers_({moment.scenario, moment.view, moment.edits}),
+      disks_({moment.scenario, moment.view, moment.edits}),
       options_(options) {
     time = moment.time;
     linger = moment.pace * 2;

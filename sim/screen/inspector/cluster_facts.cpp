@@ -91,7 +91,8 @@ std::vector<Fact> factsOfController(Playhead& run, const Speech& say) {
 
 std::vector<Fact> factsOfDisks(Playhead& run, const Speech& say, trace::Name broker) {
     const std::string name(run.recording().names().text(broker));
-    const scene::DiskSigns signs(run.moment());
+    const scene::Moment now = run.moment();
+    const scene::DiskSigns signs({now.scenario, now.view, now.edits});
     Fact rows;
     for (const scene::DiskSign& sign : signs.of(name)) {
         Fact& row = rows.add(say("Disk"), sign.title(say.language()), sign.id(name));

@@ -71,7 +71,7 @@ public:
     void buttons(Block& column) const {
         const bool is_over = screen_.phase == Phase::finished;
         const std::string place =
-            is_over ? say_("End") : fmt::format("{} / {}", screen_.step + 1, screen_.steps);
+            is_over ? say_("End") : say_("Step {} of {}", screen_.step + 1, screen_.steps);
         column.add_text((state_.is_practice ? say_("Practice · ") : "") + place, Tone::quiet,
                         "lessonPlace");
         main_button(column).tone = Tone::primary;

@@ -48,7 +48,7 @@ bool lies_on(const DiskState& disk, std::string_view directory) {
 /// `change` each disk that a fault of this kind keeps as it is, if it is of this kind.
 template <class What, class Change>
 void strike(std::vector<DiskState>& disks, const LastingFault& fault, const std::string& broker,
-            const Moment& moment, const Change& change) {
+            const FaultMoment& moment, const Change& change) {
     const auto* what = std::get_if<What>(&fault.action->what);
     if (what == nullptr) return;
     const auto nodes = nodes_hit(*fault.seen, what->node, moment.scenario, moment.view);
@@ -132,7 +132,7 @@ std::string DiskSign::meaning(std::string_view language) const {
     UNREACHABLE("a trouble that is none");
 }
 
-DiskSigns::DiskSigns(const Moment& moment) {
+DiskSigns::DiskSigns(const FaultMoment& moment) {
     const std::vector<LastingFault> faults = lasting_faults(moment);
     if (faults.empty() && moment.view.failed_log_dirs().empty()) return;
     for (const scenario::Broker& broker : moment.scenario.cluster.brokers) {

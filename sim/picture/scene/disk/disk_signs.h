@@ -4,7 +4,7 @@
 
 #include "sim/language/catalog.h"
 #include "sim/picture/scene/drawing/sketch.h"
-#include "sim/picture/scene/moment.h"
+#include "sim/picture/scene/lasting_faults.h"
 
 #include <cstdint>
 #include <map>
@@ -35,7 +35,7 @@ struct DiskSign {
 /// broker starts again.
 class DiskSigns {
 public:
-    explicit DiskSigns(const Moment& moment);
+    explicit DiskSigns(const FaultMoment& moment);
 
     /// Each trouble once.
     const std::vector<DiskSign>& of(std::string_view broker) const;

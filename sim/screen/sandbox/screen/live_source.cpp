@@ -20,15 +20,19 @@ LiveSource::LiveSource(const Sandbox& sandbox, const ViewState& state, std::stri
       sandbox_(sandbox),
       run_(sandbox.run()),
       state_(state),
-      words_(sandbox, tongue) {
-    using enum stage::Layer;
+      words_(sandbox, tongue),
+      barriers_({scenario, view, run_.added_faults()}),
+      disks_({scenario, view, run_.added_faults()}) {
     is_live = true;
+    barriers = &barriers_;
+    disks = &disks_;
     time = run_.now();
     linger = core::seconds(2);
     edits = run_.added_faults();
     for (const Harm& harm : account.harms()) harms.push_back(&harm);
     cast_nodes();
     emphasize();
+    using enum stage::Layer;
     layers = {replicas, buffers, causes, leaders};
     layers.set(watermarks, emphasis.zoom.has_value());
     layers = layers.with(state.stage.shown, state.stage.hidden);
@@ -113,7 +117,7 @@ double LiveSource::progress(const MessageView& message, core::Instant when) cons
     const core::Duration latency = from.starts_with("broker") && to.starts_with("broker")
                                        ? replication_latency
                                        : client_latency;
-    const bool is_cut = when < time || run_.cut_of(from) != nullptr || run_.cut_of(to) != nullptr;
+    const bool is_cut = when < time || barriers_.between(from, to) == scene::Barrier::cut;
     return std::clamp(
         static_cast<double>((time - message.sent).ns) / static_cast<double>(latency.ns), 0.0,
         is_cut ? 0.5 : 1.0);

@@ -45,6 +45,8 @@ private:
     const Playthrough& run_;
     const ViewState& state_;
     Words words_;
+    scene::Barriers barriers_;
+    scene::DiskSigns disks_;
 };
 
 /// Null: none is shown, or it has not happened yet.

@@ -57,6 +57,18 @@ TEST(SandboxFaults, restart_ends_one_that_lasts) {
     EXPECT_THAT(player.screen.scenario_text(), HasSubstr("heal: action-1"));
 }
 
+TEST(SandboxFaults, one_on_a_disk_or_a_link_is_in_the_picture) {
+    SandboxPlayer player;
+    for (const char* entity :
+         {"button:other", "node:broker-1", "use:act:disk.stall", "use:way:open", "button:other",
+          "node:broker-1", "use:link:broker-1~broker-2", "use:act:cut", "use:way:open"})
+        player.screen.press(entity);
+    player.wait(1);
+    const auto picture = player.screen.frame(sim::scene::light_theme(), "en", {1366, 700});
+    EXPECT_NE(picture.find("mark:disk:hangs@broker-1"), nullptr);
+    EXPECT_NE(picture.find("link:broker-1~broker-2"), nullptr);
+}
+
 TEST(SandboxSettings, one_holds_for_later_clients_and_topics_too) {
     SandboxPlayer player;
     for (const char* path : {R"(clients.producer-1.producer."linger.ms")",
