@@ -2,6 +2,7 @@
 
 #include "gui/app/file_watch.h"
 #include "gui/app/focus.h"
+#include "gui/audit/audit_page.h"
 #include "gui/canvas/canvas.h"
 #include "gui/canvas/painter.h"
 #include "gui/editor/edit_panel.h"
@@ -123,9 +124,8 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
     });
     connect(&workspace_, &Workspace::opened, this, &MainWindow::onOpened);
     connect(&workspace_, &Workspace::moved, this, &MainWindow::onMoved);
-    for (const auto signal :
-         {&Workspace::closed, &Workspace::branchesChanged, &Workspace::selectionChanged,
-          &Workspace::speedChanged, &Workspace::revealsChanged})
+    for (const auto signal : {&Workspace::branchesChanged, &Workspace::selectionChanged,
+                              &Workspace::speedChanged, &Workspace::revealsChanged})
         connect(&workspace_, signal, &commands_, &Commands::refresh);
     connect(&workspace_, &Workspace::playingChanged, &commands_, &Commands::refresh);
     connect(&workspace_, &Workspace::told, this, [this](const QString& what) { say(what); });
@@ -136,8 +136,10 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
     });
     connect(&workspace_, &Workspace::languageChanged, this, &MainWindow::retranslate);
     connect(&workspace_, &Workspace::presenterChanged, this, &MainWindow::onPresenter);
-    connect(top_, &TopBar::variantWanted, this,
-            [this](const QString& variant) { openScenario(opened_name_, variant); });
+    connect(top_, &TopBar::variantWanted, this, [this](const QString& variant) {
+        if (!editing_->showVariant(fromQt(variant))) openScenario(opened_name_, variant);
+    });
+    connect(&workspace_, &Workspace::branchesChanged, this, &MainWindow::showPage);
     connect(verdict_, &VerdictPanel::revealWanted, this, &MainWindow::revealAll);
     connect(qApp, &QApplication::focusChanged, this, &MainWindow::onFocusChanged);
     restyle();
@@ -192,7 +194,7 @@ void MainWindow::layOut() {
         across_->addWidget(part);
     editor_->hide();
     across_->setStretchFactor(1, 1);
-    across_->setCollapsible(1, false);
+    across_->setChildrenCollapsible(false);
     across_->setSizes({0, 100 * grid, side_width});
 
     auto* upper = new QWidget(this);
@@ -490,6 +492,7 @@ void MainWindow::press(const QKeyEvent& event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
+    if (!manual_ && audit_ != nullptr && !audit_->mayClose()) return event->ignore();
     if (!manual_) workspace_.settings().setValue(u"geometry"_s, saveGeometry());
     if (sandbox_ != nullptr) sandbox_->keep();
     editing_->end();

@@ -83,8 +83,9 @@ void MainWindow::showEditor(bool shown) {
     side_->setVisible(has_room && !workspace_.presenter() && !lesson_->active());
     if (shown) {
         const int text = std::min(width() * 2 / 5, 64 * grid);
-        const int side = has_room ? side_->width() : 0;
-        across_->setSizes({text, width() - text - side, side});
+        const int side = std::max(across_->sizes().back(), 40 * grid);
+        // A panel that is hidden must keep its width too, or it would come back without any.
+        across_->setSizes({text, width() - text - (has_room ? side : 0), side});
         editor_->focusInput();
     } else {
         focusPicture();

@@ -59,9 +59,11 @@ void MainWindow::addOwnCommands() {
     add(file, u"saveAnswers"_s, msg("Save your answers…"), {}, hand_in);
     add(file, u"newStudent"_s, msg("Start as another student"), {},
         [this] {
-            const QString told = lesson_->startAfresh();
+            const Answer<QString> kept = lesson_->startAfresh();
+            if (!kept) return say(kept.error());
+            noteRecent(*kept);
             showStartPage();
-            say(told);
+            say(workspace_.say("The earlier answers are first among the recent files."));
         },
         {.enabled = [this] { return !lesson_->progress().lessons.empty(); }});
     const auto begin_lesson = [this] {

@@ -124,6 +124,8 @@ void MainWindow::addPageCommands() {
         {.enabled = [this] { return mayBecomeDocument() || lesson_->player() != nullptr; },
          .line_before = true});
     const auto save = [this] {
+        flushEditor();
+        if (open() && !editing_->errors().empty()) return say(workspace_.say(correct_it_first));
         sandbox() != nullptr ? sandbox()->press("button:save") : acting_->askWhereToSave();
     };
     add(file, u"saveScenario"_s, msg("Save run…"), {Qt::CTRL | Qt::Key_S}, save,

@@ -9,6 +9,9 @@
 #include <QFile>
 #include <QFileInfo>
 
+#include <QMessageBox>
+#include <QPushButton>
+#include <QTimer>
 #include <utility>
 
 namespace brokerscope::gui {
@@ -29,7 +32,25 @@ ui::Block AuditPage::describe() {
     return page_.describe(job_ != 0 ? std::optional(done_) : std::nullopt, workspace_.speech());
 }
 
+bool AuditPage::mayClose() {
+    const auto is_pasted = [](const auto& file) {
+        return !file.bytes.empty() && !QFile::exists(toQt(file.path));
+    };
+    if (std::ranges::none_of(page_.files(), is_pasted)) return true;
+    QMessageBox box(QMessageBox::NoIcon, u"Brokerscope"_s,
+                    workspace_.say("The files that you pasted into Audit are not stored, because "
+                                   "they may contain passwords."),
+                    {}, this);
+    const QPushButton* quit = box.addButton(workspace_.say("Quit"), QMessageBox::AcceptRole);
+    box.setDefaultButton(box.addButton(workspace_.say("Cancel"), QMessageBox::RejectRole));
+    box.exec();
+    return box.clickedButton() == quit;
+}
+
 void AuditPage::perform(const ui::Action& action) {
+    if (action.verb == ui::Verb::paste_file)
+        QTimer::singleShot(0, this,
+                           [this] { findChildren<QWidget*>(u"auditText"_s).back()->setFocus(); });
     if (page_.perform(action, workspace_.speech()))
         return workspace_.engine().cancel(std::exchange(job_, 0));
     if (action.verb == ui::Verb::choose_files)

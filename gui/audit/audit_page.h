@@ -14,6 +14,8 @@ public:
     AuditPage(Workspace& workspace, QWidget* parent);
 
     void addFiles(const QStringList& paths);
+    /// Asks first if pasted files would be lost.
+    bool mayClose();
 
 Q_SIGNALS:
     void watchWanted(const std::string& scenario, const std::string& check);

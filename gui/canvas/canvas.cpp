@@ -122,7 +122,6 @@ void Canvas::pointAt(QPointF place) {
     if (id == hovered_) return;
     hovered_ = id;
     setCursor(id.empty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
-    Q_EMIT hovered(toQt(hovered_));
 }
 
 void Canvas::mousePressEvent(QMouseEvent* event) {
@@ -185,10 +184,7 @@ void Canvas::wheelEvent(QWheelEvent* event) {
 }
 
 void Canvas::leaveEvent(QEvent* event) {
-    if (!hovered_.empty()) {
-        hovered_.clear();
-        Q_EMIT hovered(QString());
-    }
+    hovered_.clear();
     QWidget::leaveEvent(event);
 }
 

@@ -52,7 +52,6 @@ Q_SIGNALS:
     void clicked(const QString& entity, QPointF place, Qt::KeyboardModifiers modifiers);
     void doubleClicked(const QString& entity);
     void menuWanted(const QString& entity, QPoint global);
-    void hovered(const QString& entity);
     void walked(const QString& entity);
     /// From where the button went down to where it is; then where it was let go. `dropped` comes
     /// after each `dragStarted`; Escape gives `dragCancelled` instead.

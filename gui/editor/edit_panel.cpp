@@ -81,7 +81,10 @@ PageView* EditPanel::makeStatus() {
             if (editing_.document() == nullptr) return page;
             const std::vector<sim::DocumentError>& errors = editing_.errors();
             if (tabs_->currentWidget() == editor_ || !errors.empty() || editing_.isRunning())
-                page = ui::draft_page({errors, editing_.whole().actions, editing_.isRunning()},
+                page = ui::draft_page({.errors = errors,
+                                       .actions = editing_.whole().actions,
+                                       .is_running = editing_.isRunning(),
+                                       .has_typed = !editing_.showsMistakeAsItIs()},
                                       workspace_.speech());
             if (errors.empty() && !editing_.isRunning()) page.add_text(result_, ui::Tone::title);
             return page;

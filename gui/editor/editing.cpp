@@ -11,7 +11,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QScopedValueRollback>
 
 #include <QDateTime>
 #include <QDir>
@@ -74,8 +73,20 @@ QString Editing::ownFile() const {
 
 bool Editing::isUnsaved() const {
     const sim::RunDocument* now = document();
-    return now != nullptr && (workspace_.sharedRecording() != saved_.lock() || text_ != now->text ||
-                              !waiting_actions_.empty());
+    return now != nullptr && !showsMistakeAsItIs() &&
+           (workspace_.sharedRecording() != saved_.lock() || text_ != now->text ||
+            !waiting_actions_.empty());
+}
+
+bool Editing::showsMistakeAsItIs() const {
+    return document() != nullptr && document()->text == stand_in_ && text_ == on_disk_;
+}
+
+void Editing::readFile(const QString& path) {
+    const QString text = textIn(path);
+    path_ = text.isEmpty() ? QString() : path;
+    has_crlf_ = text.contains(u"\r\n"_s);
+    on_disk_ = withUnixLines(text);
 }
 
 sim::RunDocument Editing::whole() const {
@@ -95,11 +106,9 @@ void Editing::begin(const QString& path, const std::string& own_text) {
     const sim::Recording& run = workspace_.recording();
     path_.clear();
     drafts_.clear();
+    stand_in_.clear();
     if (run.file() != nullptr || run.was_served()) return;
-    const QString text = textIn(path);
-    path_ = text.isEmpty() ? QString() : path;
-    has_crlf_ = text.contains(u"\r\n"_s);
-    on_disk_ = withUnixLines(text);
+    readFile(path);
     saved_ = workspace_.sharedRecording();
     workspace_.setDocument(path_.isEmpty()
                                ? sim::RunDocument{.text = own_text.empty() ? run.save() : own_text}
@@ -109,11 +118,9 @@ void Editing::begin(const QString& path, const std::string& own_text) {
 }
 
 void Editing::beginWithMistake(const QString& path) {
-    const QString text = textIn(path);
-    path_ = path;
-    has_crlf_ = text.contains(u"\r\n"_s);
-    on_disk_ = withUnixLines(text);
-    workspace_.setDocument({fromQt(path), whole().text});
+    readFile(path);
+    stand_in_ = whole().text;
+    workspace_.setDocument({fromQt(path), stand_in_});
     followBranch();
     change({fromQt(path), on_disk_}, fromQt(QFileInfo(path).fileName()));
     if (keeps_) restore();
@@ -135,13 +142,12 @@ void Editing::end() {
                                                        : portable_text(&now, run)));
         return;
     }
-    const QString key = keptKey(path_, workspace_.branches().front().recording->scenario().variant);
-    if (!isUnsaved()) {
-        if (!workspace_.settings().text(key).isEmpty())
-            workspace_.settings().setValue(key, QString());
-        return;
-    }
-    const sim::RunDocument now = document()->subject != nullptr ? *document()->subject : draft();
+    const QString key = keptKey(path_, {});
+    if (!isUnsaved()) return workspace_.settings().remove(key);
+    stashDraft();
+    sim::RunDocument now = document()->subject != nullptr ? *document()->subject : whole();
+    if (document()->subject == nullptr && (errors_.empty() || now.text == stand_in_))
+        now.text = text_;
     QJsonArray actions;
     for (const std::string& action : now.actions) actions << toQt(action);
     QJsonObject kept{{u"format"_s, 1},
@@ -150,18 +156,24 @@ void Editing::end() {
                      {u"ownsFile"_s, !now.path.empty()},
                      {u"at"_s, QString::number(workspace_.playback()->time().ns)}};
     if (now.text != on_disk_) kept[u"text"_s] = toQt(now.text);
+    if (drafts_.contains(now.text)) kept[u"draft"_s] = toQt(drafts_[now.text]);
     workspace_.settings().setValue(
         key, QString::fromUtf8(QJsonDocument(kept).toJson(QJsonDocument::Compact)));
 }
 
 void Editing::restore() {
-    const QString key = keptKey(path_, workspace_.recording().scenario().variant);
+    // Release 0.4.0 kept an entry for each variant.
+    const std::string variant = workspace_.recording().scenario().variant;
+    const bool is_old = !variant.empty() && workspace_.settings().contains(keptKey(path_, variant));
+    const QString key = keptKey(path_, is_old ? variant : "");
     const QJsonObject kept =
         QJsonDocument::fromJson(workspace_.settings().text(key).toUtf8()).object();
+    if (is_old) workspace_.settings().remove(key);
     if (kept[u"format"_s].toInt() != 1) return;
     sim::RunDocument wanted{kept[u"ownsFile"_s].toBool() ? fromQt(path_) : "",
                             fromQt(kept[u"text"_s].toString(toQt(on_disk_))),
-                            fromQt(kept[u"variant"_s].toString())};
+                            variant.empty() ? fromQt(kept[u"variant"_s].toString()) : variant};
+    if (kept.contains(u"draft"_s)) drafts_[wanted.text] = fromQt(kept[u"draft"_s].toString());
     for (const auto action : kept[u"actions"_s].toArray())
         wanted.actions.push_back(fromQt(action.toString()));
     waiting_actions_ = wanted.actions;
@@ -173,35 +185,54 @@ void Editing::restore() {
 }
 
 void Editing::followBranch() {
-    if (is_adding_) return;
-    const auto now = shared();
-    if (now != followed_) {
+    if (shared() != followed_) {
         workspace_.engine().cancel(std::exchange(job_, 0));
-        if (followed_ != nullptr && text_ != followed_->text) drafts_[followed_] = text_;
-        text_ = now != nullptr ? now->text : "";
-        errors_.clear();
-        if (auto kept = drafts_.extract(now)) {
-            text_ = std::move(kept.mapped());
-            errors_ = load(draft(), workspace_.language()).error_or(errors_);
-        }
-        waiting_actions_.clear();
+        stashDraft();
+        showOwnText();
     }
-    followed_ = now;
     Q_EMIT changed();
+}
+
+void Editing::stashDraft() {
+    if (followed_ != nullptr && text_ != followed_->text) drafts_[followed_->text] = text_;
+}
+
+void Editing::showOwnText() {
+    followed_ = shared();
+    text_ = followed_ != nullptr ? followed_->text : "";
+    errors_.clear();
+    waiting_actions_.clear();
+    if (auto kept = drafts_.extract(text_)) {
+        text_ = std::move(kept.mapped());
+        errors_ = load(draft(), workspace_.language()).error_or(errors_);
+    }
 }
 
 void Editing::setText(const QString& text) {
     if (document() == nullptr || fromQt(text) == text_) return;
     sim::RunDocument wanted = whole();
-    wanted.text = fromQt(text);
+    wanted.text = text_ = fromQt(text);
     change(wanted, fromQt(workspace_.say("edited")));
 }
 
 void Editing::discardDraft() {
-    workspace_.engine().cancel(std::exchange(job_, 0));
-    text_ = whole().text;
+    sim::RunDocument own = whole();
+    if (own.text == stand_in_) own.text = on_disk_;
     errors_.clear();
+    if (own.text != document()->text || !waiting_actions_.empty())
+        return change(own, fromQt(workspace_.say("edited")));
+    workspace_.engine().cancel(std::exchange(job_, 0));
+    text_ = own.text;
     Q_EMIT changed();
+}
+
+bool Editing::showVariant(const std::string& variant) {
+    Q_EMIT textWanted();
+    if (document() == nullptr || (!path_.isEmpty() && !isUnsaved())) return false;
+    sim::RunDocument wanted = errors_.empty() ? draft() : whole();
+    wanted.variant = variant;
+    change(wanted, variant.empty() ? workspace_.speech()("Base scenario") : variant);
+    return true;
 }
 
 bool Editing::takeFile() {
@@ -222,6 +253,7 @@ bool Editing::takeFile() {
 void Editing::change(const sim::RunDocument& wanted, const std::string& name,
                      std::function<void()> then) {
     workspace_.engine().cancel(std::exchange(job_, 0));
+    if (!errors_.empty() && wanted.text != text_) stashDraft();
     text_ = wanted.text;
     const auto loaded = load(wanted, workspace_.language());
     errors_ = loaded ? std::vector<sim::DocumentError>{} : loaded.error();
@@ -232,17 +264,15 @@ void Editing::change(const sim::RunDocument& wanted, const std::string& name,
             },
             [this, wanted, name, next = std::move(then)](const RecordingPtr& made) {
                 job_ = 0;
-                if (made->complaint().empty()) {
-                    const QScopedValueRollback adding(is_adding_, true);
-                    workspace_.addRewrite(made, wanted, name);
-                    followed_ = shared();
-                    waiting_actions_.clear();
-                    if (wanted.text == on_disk_ && wanted.actions.empty()) saved_ = made;
-                } else {
+                if (!made->complaint().empty()) {
                     errors_.push_back({.message = made->complaint()});
+                    return Q_EMIT changed();
                 }
-                Q_EMIT changed();
-                if (next && errors_.empty()) next();
+                if (wanted.text == on_disk_ && wanted.actions.empty()) saved_ = made;
+                followed_.reset();  // the editor's text has run, so it is no draft
+                workspace_.addRewrite(made, wanted, name);
+                if (!errors_.empty()) Q_EMIT failed();
+                if (next) next();
             });
     Q_EMIT changed();
 }
@@ -262,9 +292,7 @@ std::optional<SaveResult> Editing::save(const QString& file) {
     if (job_ != 0)
         return std::unexpected(
             workspace_.say("The new text is still running. Save again in a moment."));
-    if (!errors_.empty())
-        return std::unexpected(
-            workspace_.say("The text has an error. Correct it, and save again."));
+    if (!errors_.empty()) return std::unexpected(workspace_.say(correct_it_first));
     // A library file has lessons and variants that are about the run without the actions.
     const bool is_own = !now->path.empty() && (!isInLibrary(path_) || now->text != on_disk_);
     std::optional<std::string> text =

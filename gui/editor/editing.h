@@ -11,6 +11,9 @@
 
 namespace brokerscope::gui {
 
+inline constexpr Translatable correct_it_first =
+    msg("The text has an error. Correct it, and save again.");
+
 /// Writes a document without a file into the settings folder. Returns its path, or nothing.
 QString keepUnsaved(const QString& name, const std::string& text);
 
@@ -35,6 +38,8 @@ public:
     QString text() const { return toQt(text_); }
     const std::vector<sim::DocumentError>& errors() const { return errors_; }
     bool isUnsaved() const;
+    /// The editor has a file with a mistake, as it was opened.
+    bool showsMistakeAsItIs() const;
     /// A new text is being run.
     bool isRunning() const { return job_ != 0; }
     /// Where to save it; empty if it has no file, or one of the library.
@@ -51,7 +56,8 @@ public:
     /// Runs it as a branch called `name`, stays at the same time, and calls `then`.
     void change(const sim::RunDocument& wanted, const std::string& name,
                 std::function<void()> then = {});
-    /// False: the document has nothing of the user's, and can simply be opened again.
+    /// These two return false if the document has nothing of the user's, and can be opened again.
+    bool showVariant(const std::string& variant);
     bool takeFile();
     /// Adds the branch of a run with a fix, which is then in the text too.
     void addFix(const RecordingPtr& fixed, const std::vector<std::string>& settings,
@@ -71,21 +77,25 @@ Q_SIGNALS:
 private:
     std::shared_ptr<const sim::RunDocument> shared() const;
     void restore();
+    void readFile(const QString& path);
+    void stashDraft();
+    /// The editor gets the current branch's text, or the draft of that.
+    void showOwnText();
     void followBranch();
 
     Workspace& workspace_;
     std::string text_;
     std::vector<sim::DocumentError> errors_;
     std::shared_ptr<const sim::RunDocument> followed_;  ///< whose text `text_` began as
-    /// Texts that did not run, by the document that they began as. Undo and redo return to them.
-    std::map<std::shared_ptr<const sim::RunDocument>, std::string> drafts_;
+    /// Texts with errors, by the text that they began as. They return whenever that is shown.
+    std::map<std::string, std::string> drafts_;
+    std::string stand_in_;  ///< what is run instead of a file with a mistake
     /// Those that were kept from an earlier start, until a valid text lets them run.
     std::vector<std::string> waiting_actions_;
     QString path_;
     std::string on_disk_;  ///< the file's text, as it was last read or written
     bool has_crlf_ = false;
     std::weak_ptr<const sim::Recording> saved_;  ///< the run that the file gives
-    bool is_adding_ = false;
     bool keeps_ = true;
     JobId job_ = 0;
 };

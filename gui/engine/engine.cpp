@@ -61,7 +61,8 @@ bool Engine::waitUntilIdle(int limit_ms) {
 JobId Engine::open(OpenRequest request, std::function<void(Answer<RecordingPtr>)> done) {
     return post(
         [request = std::move(request)](const JobControl& control) {
-            return ui::open_recording(request, control.asker()).transform_error(toQt);
+            return ui::open_recording(request, control.asker())
+                .transform_error(QString::fromStdString);
         },
         std::move(done));
 }
@@ -72,7 +73,7 @@ JobId Engine::act(RecordingPtr base, core::Instant moment, scenario::Action acti
         [base = std::move(base), moment, action = std::move(action),
          end = std::move(end)](const JobControl& control) {
             return ui::trusted(sim::Recording::act(*base, moment, action, end, control.asker()))
-                .transform_error(toQt);
+                .transform_error(QString::fromStdString);
         },
         std::move(done));
 }

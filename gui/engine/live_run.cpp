@@ -25,7 +25,6 @@ LiveRun::LiveRun(Workspace& workspace, ServedWorld& served, QObject* parent)
     };
     connect(&workspace_, &Workspace::moved, this, leave);
     connect(&workspace_, &Workspace::opened, this, leave);
-    connect(&workspace_, &Workspace::closed, this, leave);
     connect(&workspace_, &Workspace::branchesChanged, this, leave);
     connect(&workspace_, &Workspace::playingChanged, this, [leave](bool playing) {
         if (playing) leave();

@@ -58,7 +58,10 @@ void Workspace::open(RecordingPtr recording, const std::string& name) {
 void Workspace::start(RecordingPtr recording, const std::string& name) {
     if (isOpen()) Q_EMIT closing();
     branches_ = sim::Branches(recording, name.empty() ? recording->scenario().id : name);
-    forgetRun();
+    viewer_.reset();
+    inspection_->reset();
+    focus_.clear();
+    kept_.clear();
     use(std::move(recording), std::nullopt);
     Q_EMIT opened();
     Q_EMIT branchesChanged();
@@ -69,31 +72,11 @@ void Workspace::start(RecordingPtr recording, const std::string& name) {
     Q_EMIT pictureChanged();
 }
 
-void Workspace::forgetRun() {
-    viewer_.reset();
-    inspection_->reset();
-    focus_.clear();
-    kept_.clear();
-}
-
 void Workspace::extend(RecordingPtr longer) {
     branches_.extend(longer);
     use(std::move(longer), playback_->time());
     Q_EMIT branchChanged(currentBranch());
     Q_EMIT moved();
-    Q_EMIT pictureChanged();
-}
-
-void Workspace::close() {
-    engine_.cancel(std::exchange(opening_, 0));
-    if (!isOpen()) return;
-    Q_EMIT closing();
-    playback_->pause();
-    playback_.release()->deleteLater();
-    branches_ = {};
-    forgetRun();
-    Q_EMIT closed();
-    Q_EMIT branchesChanged();
     Q_EMIT pictureChanged();
 }
 

@@ -53,7 +53,6 @@ public:
     /// The same run, known for longer: the cursor, the selection and who is followed stay.
     /// Pre: what is open has no other branches.
     void extend(RecordingPtr longer);
-    void close();
     bool isOpen() const { return playback_ != nullptr; }
     /// Null if nothing is open. Another object after `opened` and `branchChanged`.
     Playback* playback() { return playback_.get(); }
@@ -142,9 +141,8 @@ public:
 
 Q_SIGNALS:
     void opened();
-    /// What is open is about to be closed or replaced.
+    /// What is open is about to be replaced.
     void closing();
-    void closed();
     /// The cursor, on whichever branch.
     void moved();
     void playingChanged(bool playing);
@@ -171,7 +169,6 @@ Q_SIGNALS:
 private:
     void use(RecordingPtr recording, std::optional<core::Instant> time);
     void start(RecordingPtr recording, const std::string& name);
-    void forgetRun();
     void enterBranch(core::Instant time);
 
     Settings settings_;

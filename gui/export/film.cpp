@@ -26,7 +26,6 @@ Film::Film(Workspace& workspace, std::function<QImage()> frame, QObject* parent)
     : QObject(parent), workspace_(workspace), frame_(std::move(frame)) {
     next_.setInterval(0);
     connect(&next_, &QTimer::timeout, this, &Film::drawOne);
-    connect(&workspace_, &Workspace::closed, this, [this] { next_.stop(); });
 }
 
 Film::~Film() {

@@ -53,10 +53,7 @@ void LessonPanel::on_lesson_changed() {
     if (!practising_) progress_.note(*player_);
     saveProgress();
     refresh();
-    if (player_->finished() && !workspace_.revealsAll()) {
-        workspace_.setRevealsAll(true);
-        Q_EMIT finished(toQt(player_->lesson().id));
-    }
+    if (player_->finished()) workspace_.setRevealsAll(true);
     const std::string now = fmt::format("{} {} {}", player_->step(),
                                         static_cast<int>(player_->phase()), player_->on_its_way());
     Q_EMIT comparisonChanged();

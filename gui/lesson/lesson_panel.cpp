@@ -160,19 +160,19 @@ void LessonPanel::askToReveal(const std::function<void()>& then) {
     box->open();
 }
 
-QString LessonPanel::startAfresh() {
+Answer<QString> LessonPanel::startAfresh() {
     const QString kept = QDir(settingsFolder())
                              .filePath(QStringLiteral("answers-%1.json")
                                            .arg(QDateTime::currentDateTime().toString(
                                                QStringLiteral("yyyyMMdd-HHmmsszzz"))));
     const SaveResult saved =
         saveFile(kept, progress_.to_json(), FileKind::output, workspace_.language());
-    if (!saved) return saved.error();
+    if (!saved) return std::unexpected(saved.error());
     close();
     progress_ = {.track = progress_.track};
     saveProgress();
     Q_EMIT progressChanged();
-    return workspace_.say("The earlier answers were moved to {}.", kept);
+    return kept;
 }
 
 void LessonPanel::resume(const std::string& id) {

@@ -56,8 +56,8 @@ public:
     void noteRevealed();
     /// The same, but asks first if that costs the student an answer.
     void askToReveal(const std::function<void()>& then);
-    /// For another student. Returns a sentence that says where the earlier answers are.
-    QString startAfresh();
+    /// For another student. Returns the file that has the earlier answers.
+    Answer<QString> startAfresh();
     /// Like `open`, at the step that the student has reached.
     void resume(const std::string& id);
     /// Calls `then` unless the student cancels.
@@ -123,7 +123,6 @@ public:
 Q_SIGNALS:
     void opened(const QString& id);
     void closed();
-    void finished(const QString& id);
     /// Another step, or another phase of one.
     void stepChanged();
     void comparisonChanged();

@@ -78,8 +78,7 @@ PageView::PageView(Workspace& workspace, QWidget* parent, PageLook look)
     rows->addWidget(scroll_, 1);
     connect(&workspace_, &Workspace::themeChanged, this, &PageView::restyle);
     connect(&workspace_, &Workspace::branchChanged, this, &PageView::refresh);
-    refreshOn({&Workspace::opened, &Workspace::closed, &Workspace::languageChanged,
-               &Workspace::themeChanged});
+    refreshOn({&Workspace::opened, &Workspace::languageChanged, &Workspace::themeChanged});
     restyle();
 }
 

@@ -73,7 +73,6 @@ Acting::Acting(Workspace& workspace, QWidget& window)
     : QObject(&window), workspace_(workspace), window_(window) {
     connect(&workspace_, &Workspace::acted, this, &Acting::onActed);
     connect(&workspace_, &Workspace::failed, this, [this] { doing_.clear(); });
-    connect(&workspace_, &Workspace::closed, this, &Acting::endDrag);
 }
 
 void Acting::setRule(
@@ -150,7 +149,8 @@ void Acting::onActed(int branch) {
 
 bool Acting::act(const std::string& entity, const std::string& id, const std::string& choice) {
     const std::optional<Act> found = allowed(entity, id);
-    const ActChoice* way = found ? choiceOf(*found, choice) : nullptr;
+    if (!found) return false;
+    const ActChoice* way = choiceOf(*found, choice);
     if (way != nullptr) perform(*found, *way);
     return way != nullptr;
 }

@@ -12,8 +12,7 @@ namespace brokerscope::gui {
 
 Comparison::Comparison(Workspace& workspace, QWidget* parent) : PageView(workspace, parent) {
     refreshOn({&Workspace::moved});
-    for (const auto signal : {&Workspace::opened, &Workspace::closed})
-        connect(&workspace_, signal, this, &Comparison::stop);
+    connect(&workspace_, &Workspace::opened, this, &Comparison::stop);
     connect(&workspace_, &Workspace::branchChanged, this, [this] {
         if (const auto again = again_) again();
     });

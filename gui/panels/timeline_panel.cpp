@@ -43,13 +43,11 @@ TimelinePanel::TimelinePanel(Workspace& workspace, Commands& commands, QWidget* 
         connect(canvas_, signal, this, [this](const QString& entity, QPointF place) {
             if (entity == u"time"_s || entity.startsWith(u"event:"_s)) press(u"time"_s, place);
         });
-    connect(&workspace_, &Workspace::moved, this, [this] {
-        if (workspace_.isOpen()) noteCursor();
-    });
+    connect(&workspace_, &Workspace::moved, this, &TimelinePanel::noteCursor);
     connect(&workspace_, &Workspace::pictureChanged, canvas_, &Canvas::refresh);
     connect(&workspace_, &Workspace::playingChanged, canvas_, &Canvas::refresh);
-    for (const auto signal : {&Workspace::opened, &Workspace::closed, &Workspace::languageChanged})
-        connect(&workspace_, signal, this, [this] { seen_.clear(); });
+    for (const auto signal : {&Workspace::opened, &Workspace::languageChanged})
+        connect(&workspace_, signal, this, [this] { marks_ = {}; });
     for (const auto signal : {&Workspace::branchesChanged, &Workspace::themeChanged})
         connect(&workspace_, signal, this, &TimelinePanel::fitHeight);
     fitHeight();
@@ -115,45 +113,20 @@ void TimelinePanel::press(const QString& entity, QPointF place) {
     if (id.starts_with("event:")) workspace_.select(id);
 }
 
-TimelinePanel::Seen& TimelinePanel::noteCursor() {
-    seen_.resize(workspace_.branches().size());
-    Seen& seen = seen_.at(static_cast<std::size_t>(workspace_.currentBranch()));
-    if (seen.recording != workspace_.sharedRecording())
-        seen = {workspace_.sharedRecording(),
-                std::make_unique<sim::RunMarks>(workspace_.recording(), workspace_.language()),
-                {},
-                {}};
-    seen.reached = std::max(seen.reached, workspace_.playback()->furthest());
-    return seen;
+void TimelinePanel::noteCursor() {
+    marks_.note(workspace_.branches(), static_cast<std::size_t>(workspace_.currentBranch()),
+                *workspace_.playback(), workspace_.language());
 }
 
 sim::scene::TimelineState TimelinePanel::state() {
-    Seen& seen = noteCursor();
-    sim::scene::TimelineState state =
-        seen.all->timeline(*workspace_.playback(),
+    noteCursor();
+    return marks_.timeline(workspace_.branches(),
+                           static_cast<std::size_t>(workspace_.currentBranch()),
+                           *workspace_.playback(),
                            acting_                                  ? sim::Future::faults
                            : !in_lesson_ && workspace_.revealsAll() ? sim::Future::shown
                                                                     : sim::Future::hidden,
-                           seen.reached);
-    seen.marks = state.marks;
-    if (rows() == 1) return state;
-    const core::Instant reached = state.horizon;
-    state.current = static_cast<std::size_t>(workspace_.currentBranch());
-    state.marks.clear();
-    for (const Branch& branch : workspace_.branches()) {
-        const std::size_t i = state.branches.size();
-        state.branches.push_back(
-            {branch.name,
-             {},
-             branch.from,
-             i == state.current ? reached : std::max(branch.from, seen_[i].reached)});
-        if (branch.parent >= 0)
-            state.branches.back().parent = static_cast<std::size_t>(branch.parent);
-        state.horizon = std::max(state.horizon, state.branches.back().reached);
-        for (const sim::scene::TimelineMark& mark : seen_[i].marks)
-            if (mark.time >= branch.from) state.marks.emplace_back(mark).branch = i;
-    }
-    return state;
+                           rows() > 1);
 }
 
 sim::scene::DrawList TimelinePanel::picture(sim::scene::Size size) {

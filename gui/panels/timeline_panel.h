@@ -3,7 +3,7 @@
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
-#include "sim/screen/playback/marks.h"
+#include "sim/screen/viewer/branch_marks.h"
 
 #include <QWidget>
 
@@ -29,27 +29,19 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    /// A branch, as far as the cursor has been on it.
-    struct Seen {
-        RecordingPtr recording;
-        std::unique_ptr<sim::RunMarks> all;
-        core::Instant reached;
-        std::vector<sim::scene::TimelineMark> marks;
-    };
-
     int rows() const;
     double scale() const;
     void fitHeight();
     void listBranches();
     void press(const QString& entity, QPointF place);
-    Seen& noteCursor();
+    void noteCursor();
     sim::scene::TimelineState state();
     sim::scene::DrawList picture(sim::scene::Size size);
 
     Workspace& workspace_;
     Commands& commands_;
     Canvas* canvas_;
-    std::vector<Seen> seen_;  // by branch
+    sim::BranchMarks marks_;
     bool in_lesson_ = false;
     bool acting_ = false;
 };

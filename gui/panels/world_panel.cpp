@@ -73,7 +73,7 @@ void WorldPanel::followWorkspace() {
         if (workspace_.isOpen())
             workspace_.viewer().turn_disk_to(*workspace_.playback(), workspace_.focus());
     });
-    for (const auto signal : {&Workspace::opened, &Workspace::closed, &Workspace::languageChanged})
+    for (const auto signal : {&Workspace::opened, &Workspace::languageChanged})
         connect(&workspace_, signal, this, &WorldPanel::refresh);
 }
 

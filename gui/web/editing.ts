@@ -24,6 +24,9 @@ export class EditPanel {
   /** Of the run on the stage, and in the editor. */
   private text = ''
   private typed = ''
+  /** The latest text that was sent to be run. */
+  private sent = ''
+  private title = ''
 
   constructor(private readonly app: App, private readonly onChanged: () => void) {
     this.settings = new SettingsPanel(app, onChanged)
@@ -46,16 +49,27 @@ export class EditPanel {
     return this.typed !== this.text
   }
 
-  /** `text` is that of the run on the stage. It never replaces typing that has not run. */
-  show(text: string): void {
+  /** Whether the user has typed this text. */
+  hasTyped(text: string): boolean {
+    return text === this.sent
+  }
+
+  /**
+   * `text` is that of the run on the stage. Typing that has not run continues from the user's own
+   * text. Otherwise it stays with the text that it was typed into.
+   */
+  show(text: string, title: string): void {
+    this.title = title
     // Its actions may have changed.
     if (text === this.text) return this.check()
-    const keepsTyping = this.hasDraft
+    const keepsTyping = this.hasDraft && this.hasTyped(text)
+    this.sent = ''
     if (keepsTyping) storeDraft(this.text, this.text)
     this.text = text
     if (!this.element.hidden) void this.settings.refresh()
     if (keepsTyping) return this.noteTyping(this.typed)
-    this.typed = keptDraft(text) ?? text
+    clearTimeout(this.pause)
+    this.noteTyping(keptDraft(text) ?? text)
     this.editor?.show(this.typed)
     if (this.hasDraft) this.openDraft().catch(this.app.report)
     else this.check()
@@ -63,7 +77,7 @@ export class EditPanel {
 
   private noteTyping(text: string): void {
     this.typed = text
-    storeDraft(this.text, text)
+    storeDraft(this.text, text, this.title)
     // The form would change the text that is being replaced.
     this.tabs[0].disabled = this.hasDraft
   }
@@ -71,7 +85,6 @@ export class EditPanel {
   /** It is not run, because the user may have canceled that. */
   private async openDraft(): Promise<void> {
     this.element.hidden = false
-    this.noteTyping(this.typed)
     await this.showTab(true)
     await this.ask('check')
     if (this.errors.length > 0) this.editor?.goTo(this.errors[0])
@@ -114,6 +127,7 @@ export class EditPanel {
 
   private rerun(): void {
     if (!this.element.isConnected) return
+    this.sent = this.typed
     this.ask('edit').then(this.onChanged).catch(this.app.report)
   }
 

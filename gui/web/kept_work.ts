@@ -60,7 +60,7 @@ function storeList<Entry>(key: string, entries: Entry[]): void {
 }
 
 /** The documents that the user has changed, with their titles. */
-export const keptDocuments = () => keptList<KeptDocument>(documentKey).filter(one => one?.text)
+const keptDocuments = () => keptList<KeptDocument>(documentKey).filter(one => one?.text ?? one?.sandbox)
 
 /** Whether `place` lacks comments of `before`, as a generated text does. It must not replace that. */
 export function lacksComments(place: Place, before?: Place): boolean {
@@ -70,20 +70,29 @@ export function lacksComments(place: Place, before?: Place): boolean {
 
 /** `before` is the place that it was changed from, whose entry it replaces. */
 export function storeDocument(place: Place, title: string, before?: Place): void {
-  const own = (one?: Place) => one?.subject ?? one?.text
+  const own = (one?: Place) => one?.subject ?? one?.text ?? one?.sandbox
   const entry = place.subject ? { text: place.subject, variant: place.subjectVariant } : place
-  const others = keptDocuments().filter(({ text }) => text !== own(before) && text !== own(place))
+  const others = keptDocuments().filter(one => own(one) !== own(before) && own(one) !== own(place))
   storeList(documentKey, [{ ...entry, continues: title, changedAt: Date.now() }, ...others])
 }
 
-interface Draft { base: string, text: string }
+interface Draft { base: string, text: string, title?: string, changedAt?: number }
 
 /** What was typed into the editor of the text `base`, and has not run. */
 export const keptDraft = (base: string) => keptList<Draft>(draftKey).find(one => one?.base === base)?.text
 
-export function storeDraft(base: string, text: string): void {
+export function storeDraft(base: string, text: string, title = ''): void {
+  if (text === (keptDraft(base) ?? base)) return
   const others = keptList<Draft>(draftKey).filter(one => one?.base !== base)
-  storeList(draftKey, text === base ? others : [{ base, text }, ...others])
+  storeList(draftKey, text === base ? others : [{ base, text, title, changedAt: Date.now() }, ...others])
+}
+
+/** All that can be continued, the newest first. A draft returns when its base is opened. */
+export function keptWork(): KeptDocument[] {
+  const documents = keptDocuments()
+  const drafts = keptList<Draft>(draftKey).filter(one => one?.title && !documents.some(({ text }) => text === one.base))
+  return [...documents, ...drafts.map(({ base, title = '', changedAt }) => ({ text: base, continues: title, changedAt }))]
+    .sort((one, other) => (other.changedAt ?? 0) - (one.changedAt ?? 0))
 }
 
 const auditKey = 'brokerscope.audit'

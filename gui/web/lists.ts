@@ -6,7 +6,7 @@ import { BlockView } from './blocks.js'
 import { entry, notify, showDialog } from './dialogs.js'
 import { h } from './dom.js'
 import { checkSize, chooseFiles, saveFile } from './files.js'
-import { keepAuditFiles, keptAuditFiles, keptDocuments } from './kept_work.js'
+import { keepAuditFiles, keptAuditFiles, keptWork } from './kept_work.js'
 import type { Page } from './page.js'
 import { look, say } from './preferences.js'
 import type { Request } from './protocol.js'
@@ -56,13 +56,13 @@ export const coursePage = (app: App): Promise<Page> => listPage(app, 'course', a
 export const glossaryPage = (app: App): Promise<Page> => listPage(app, 'glossary')
 
 export function libraryPage(app: App): Promise<Page> {
-  const kept = keptDocuments()
+  const kept = keptWork()
   const recent = kept.map(({ continues, changedAt }) =>
     continues + (changedAt ? ` · ${new Date(changedAt).toLocaleString(look.language)}` : ''))
   return listPage(app, 'library', action => {
     if (action.do !== 'open-recent') return false
-    const { text, variant, at, shows } = kept[Number(action.value)]
-    void app.go({ text, variant, at, shows })
+    const { text, sandbox, variant, at, live, shows } = kept[Number(action.value)]
+    void app.go({ text, sandbox, variant, at, live, shows })
     return true
   }, () => ({ recent }))
 }

@@ -8,7 +8,7 @@ import type { Page } from './page.js'
 import { notify } from './dialogs.js'
 import { button, choice, fill, h } from './dom.js'
 import { EditPanel } from './editing.js'
-import { keptDraft, storeDraft } from './kept_work.js'
+import { keptDraft, storeDocument, storeDraft } from './kept_work.js'
 import { say } from './preferences.js'
 import type { Block, Place, Request, Run } from './protocol.js'
 import { SearchPanel } from './search.js'
@@ -104,12 +104,14 @@ export class RunPage implements Page {
     if (this.hash && (this.hash !== run.hash || this.text !== run.text)) {
       this.app.keepDocument(this.ownTitle).catch(this.app.report)
     }
-    const isFirst = !this.hash
+    const text = run.text ?? ''
+    // Only the settings of a minimized run go into the user's document, so its text is kept too.
+    if (run.isView && this.editor.hasTyped(text)) storeDocument({ text }, run.title, { text: this.text ?? '' })
+    if (keptDraft(text) && text !== this.text) notify(say('The editor has your typing that has not run yet.'))
+    else if (run.draft) storeDraft(text, run.draft, run.title)
     this.hash = run.hash
     this.text = run.text
-    if (run.draft) storeDraft(run.text ?? '', run.draft)
-    else if (isFirst && keptDraft(run.text ?? '')) notify(say('The editor has your typing that has not run yet.'))
-    this.editor.show(run.text ?? '')
+    this.editor.show(text, run.title)
     this.edit.ariaPressed = String(!this.editor.element.hidden)
     this.search.refresh()
   }

@@ -45,7 +45,12 @@ export class Shell implements App {
     remote.onRestart = crash => void this.recover(crash)
     document.body.prepend(this.header)
     addEventListener('hashchange', () => void this.follow(location.hash))
-    addEventListener('storage', () => this.loadAnswers())
+    addEventListener('storage', ({ key, newValue }) => {
+      this.loadAnswers()
+      // Another student has taken over in another tab, and must not inherit this lesson.
+      const isFresh = key === answersKey && /"lessons": *\{\}/.test(newValue ?? '')
+      if (isFresh && this.page instanceof LessonPage) location.hash = '#course'
+    })
     addEventListener('keydown', event => { if (this.takeKey(event)) event.preventDefault() })
     acceptDrops(files => void this.openFiles(files).catch(this.report))
   }
@@ -130,14 +135,16 @@ export class Shell implements App {
     if (!this.page?.stage || look.isSlide) return // a slide never becomes the user's own sandbox
     const place = await this.remote.call<Place>({ do: 'place' }).catch(() => undefined)
     if (!place || !this.page.stage) return
-    const isChange = Boolean(this.place?.sandbox) && place.sandbox !== this.place?.sandbox
+    const before = this.place
+    const isChange = Boolean(before?.sandbox) && place.sandbox !== before?.sandbox
     this.place = place
     if (!place.sandbox) return
     // A reload must keep a change to a link's sandbox. That becomes the user's own only if they
-    // have none. Otherwise the address holds it.
+    // have none. Otherwise the address and the library hold it.
     if (isChange && this.fragment !== '#sandbox' && this.fragment === location.hash) {
       const own = keptSandbox()
       const fragment = own && !own.isUntouched ? await fragmentOf(place) : '#sandbox'
+      if (fragment !== '#sandbox') storeDocument(place, say('A sandbox from a link'), before)
       if (this.fragment !== location.hash) return
       history.replaceState(null, '', this.fragment = fragment)
     }

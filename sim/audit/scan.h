@@ -147,6 +147,7 @@ struct TextOptions {
     bool verbose = false;
     /// For the commands in fixes, if the cluster is live: `--bootstrap-server HOST:PORT`.
     std::string connection = {};
+    bool names_options = true;  ///< of the command, at the end
 };
 std::string verdict_of(const Scan& scan);
 std::string to_text(const Scan& scan, const TextOptions& options);

@@ -215,6 +215,7 @@ std::string to_text(const Scan& scan, const TextOptions& options) {
     if (!text.ends_with("\n\n")) text += "\n";
     for (const std::string& line : closing_lines(scan, options.verbose))
         text += core::printable(line) + "\n";
+    if (!options.names_options) return text;
     if (!options.verbose)
         return text + say(has_saved
                               ? msg("Details: add {}-v.\n")

@@ -16,8 +16,7 @@ ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent) : PageView(w
         listing_.reset();
         list();
     });
-    for (const auto signal :
-         {&Workspace::closed, &Workspace::revealsChanged, &Workspace::languageChanged})
+    for (const auto signal : {&Workspace::revealsChanged, &Workspace::languageChanged})
         connect(&workspace_, signal, this, &ProblemsPanel::list);
     connect(&workspace_, &Workspace::branchChanged, this, [this] {
         goes_there_ = false;

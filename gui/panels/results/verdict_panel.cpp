@@ -11,7 +11,7 @@ namespace brokerscope::gui {
 ExplanationView::ExplanationView(Workspace& workspace, QWidget* parent)
     : PageView(workspace, parent) {
     const auto start_over = [this] { explain({}); };
-    for (const auto change : {&Workspace::opened, &Workspace::closed, &Workspace::revealsChanged})
+    for (const auto change : {&Workspace::opened, &Workspace::revealsChanged})
         connect(&workspace_, change, this, start_over);
     connect(&workspace_, &Workspace::branchChanged, this, start_over);
     connect(&workspace_, &Workspace::languageChanged, this, [this] { explain(check_); });

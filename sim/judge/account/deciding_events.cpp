@@ -26,8 +26,10 @@ trace::EventId later_of(trace::EventId one, trace::EventId other) {
 
 bool commits_epochs(const scenario::Scenario& scenario, std::string_view node) {
     const auto client = std::ranges::find(scenario.clients, node, &scenario::Client::id);
-    if (client == scenario.clients.end() || !client->consumer) return false;
-    const scenario::Commit& commit = client->consumer->process.commit;
+    if (client == scenario.clients.end()) return false;
+    const std::optional<scenario::ConsumerSpec>& consumer = client->consumer;
+    if (!consumer) return false;
+    const scenario::Commit& commit = consumer->process.commit;
     return commit.has_epoch || commit.when == scenario::Commit::When::automatic;
 }
 

@@ -60,6 +60,16 @@ std::u32string decomposed(char32_t c) {
     return {letters[c - 0xE0], accents[c - 0xE0]};
 }
 
+/// A merge of two students' answers cannot be undone, so a doubt counts as two.
+bool is_same_student(const Progress& own, const Progress& saved) {
+    for (const auto field : {&Progress::student, &Progress::name})
+        if (!(own.*field).empty() && !(saved.*field).empty())
+            return comparable_student_id(own.*field) == comparable_student_id(saved.*field);
+    return std::ranges::none_of(own.lessons, [](const auto& lesson) {
+        return std::ranges::any_of(lesson.second.steps, is_decided);
+    });
+}
+
 }  // namespace
 
 bool is_answer_file(std::string_view text) {
@@ -74,11 +84,14 @@ std::expected<Progress, std::string> with_saved_answers(Progress own, std::strin
     if (!saved)
         return std::unexpected(
             say("This answer file is damaged, or from a later release. Save the answers again."));
-    if (!own.student.empty() && !saved->student.empty() &&
-        comparable_student_id(own.student) != comparable_student_id(saved->student))
-        return std::unexpected(
-            say("These answers have the student ID {}, but yours is {}. Change your ID first.",
-                saved->student, own.student));
+    if (!is_same_student(own, *saved)) {
+        const std::string& owner = saved->student.empty() ? saved->name : saved->student;
+        std::string advice =
+            say("To open another student's answers, choose Start as another student first.");
+        if (!owner.empty())
+            advice += say(" If you are {}, enter that on the course page instead.", owner);
+        return std::unexpected(advice);
+    }
     for (const auto field : {&Progress::name, &Progress::student, &Progress::track})
         if ((own.*field).empty()) own.*field = *saved.*field;
     for (const auto& [key, other] : saved->lessons) {

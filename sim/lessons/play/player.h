@@ -96,10 +96,11 @@ struct Screen {
     std::int32_t acts_max = 0;
     std::optional<Judged> judged;  ///< of the last try
     std::int32_t attempts = 0;
-    bool being_judged = false;        ///< the last try plays to its end
-    bool may_say_impossible = false;  ///< "it cannot be done" may be said
-    std::string explored;             ///< what came of saying so
-    Runs debrief;                     ///< of a challenge that is over
+    bool has_earlier_settings = false;  ///< none is changed now, but the last attempt did
+    bool being_judged = false;          ///< the last try plays to its end
+    bool may_say_impossible = false;    ///< "it cannot be done" may be said
+    std::string explored;               ///< what came of saying so
+    Runs debrief;                       ///< of a challenge that is over
     // A branch of the person's own, in a step that is no challenge.
     bool yours = false;
     bool stop_missing = false;  ///< what the lesson waits for does not happen in it

@@ -27,8 +27,10 @@ void ReplicaCell::draw() {
     const auto moving = pad_.frame_part(cell_, sprite_id(source_.text(row_.partition)));
     if (!board_.has_cards) return draw_bar();
     if (const Rect first = card_at(0); !source_.is_live) {
+        // In a topic's box, the broker's name is the only sign of it.
+        const double top = board_.form == Board::Form::topic ? cell_.y : first.y;
         pad_.begin(EntityKind::replica, "replica:" + id_,
-                   {cell_.x, first.y, cell_.width, first.height},
+                   {cell_.x, top, cell_.width, first.bottom() - top},
                    source_.text(row_.partition) + " @ " + name_,
                    pad_.say("{}, log end offset {}, high watermark {}", role(1000),
                             replica_.log_end.value, replica_.hw.value));

@@ -147,7 +147,8 @@ std::function<AuditPage::Outcome(const AuditPage::Progress&)> AuditPage::start(i
         try {
             const auto scan = audit::scan_sources(given, client, std::move(own));
             if (!scan) return std::unexpected(scan.error());
-            return Report{to_text(*scan, {}), to_html(*scan), replays_of(*scan)};
+            return Report{to_text(*scan, {.names_options = false}), to_html(*scan),
+                          replays_of(*scan)};
         } catch (const std::exception& error) {  // the system has refused a process
             return std::unexpected(std::string(error.what()));
         }

@@ -175,7 +175,12 @@ Block CoursePage::describe(const lesson::Library& library, const lesson::Progres
         writer.modules(unfolded_);
     } else {
         if (!index_) index_ = lesson::index_of(library);
-        writer.found(index_->find(question_.substr(0, question_bytes_max)));
+        const std::string question = question_.substr(0, question_bytes_max);
+        std::vector<std::string> found = index_->find(question);
+        for (const lesson::Lesson& lab : library.labs)
+            if (has_words(say("Lab {}", lab.title.in(say.language())), question))
+                found.push_back(lab.id);
+        writer.found(found);
     }
     writer.answers();
     return page;

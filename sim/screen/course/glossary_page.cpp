@@ -16,7 +16,7 @@ Block glossary_page(const lesson::Glossary& glossary, std::string_view filter,
     for (const lesson::Term& term : glossary.terms) {
         const std::string& name = term.name(say.language());
         const std::string& text = term.text(say.language());
-        if (!has_words(term.id + ' ' + name + ' ' + text, filter)) continue;
+        if (!has_words(fmt::format("{} {} {}", term.id, name, text), filter)) continue;
         terms.add_text(name, Tone::title, "term-" + term.id);
         terms.add(Kind::text, {}, text);
         if (term.id == first) std::ranges::rotate(terms.parts, terms.parts.end() - 2);

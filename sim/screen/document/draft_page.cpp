@@ -47,7 +47,7 @@ Block draft_page(const DraftState& state, const Speech& say) {
     if (state.is_waiting && state.errors.empty())
         foot.add(Kind::button, "runDraft", say("Run this text"), {Verb::run_draft}).tone =
             Tone::primary;
-    if (is_behind)
+    if (is_behind && state.has_typed)
         foot.add(Kind::button, "discardDraft", say("Discard my typing"), {Verb::discard_draft});
     return page;
 }

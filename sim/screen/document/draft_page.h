@@ -15,6 +15,7 @@ struct DraftState {
     std::span<const std::string> actions = {};
     bool is_running = false;
     bool is_waiting = false;  ///< the text is valid, but its run was canceled
+    bool has_typed = true;
 };
 
 Block draft_page(const DraftState& state, const Speech& say);

@@ -1,5 +1,6 @@
 #include "sim/screen/document/run_document.h"
 
+#include "core/base/hash.h"
 #include "sim/explain/rerun/trial.h"
 #include "sim/language/speech.h"
 #include "sim/scenario/load.h"
@@ -55,18 +56,19 @@ void set_in_place(RunDocument& document, const std::string& setting) {
                         .value_or(document.text);
 }
 
-std::expected<RunDocument, std::string> with_yaml_setting(const RunDocument& document,
-                                                          const std::string& setting) {
+/// All at once, because one of them may be invalid without the others.
+std::expected<RunDocument, std::string> with_yaml_settings(
+    const RunDocument& document, const std::vector<std::string>& settings) {
     const auto wanted = scenario::load(document.text, document.name(),
-                                       {.variant = document.variant, .sets = {setting}});
+                                       {.variant = document.variant, .sets = settings});
     if (!wanted) return std::unexpected(wanted.error().list().front().message);
     RunDocument changed = document;
     if (document.subject != nullptr) {
-        auto subject = with_yaml_setting(*document.subject, setting);
+        auto subject = with_yaml_settings(*document.subject, settings);
         if (!subject) return subject;
         changed.subject = std::make_shared<const RunDocument>(*std::move(subject));
     }
-    set_in_place(changed, setting);
+    for (const std::string& setting : settings) set_in_place(changed, setting);
     const auto own = load_text(changed);
     if (own && to_yaml(*own) == to_yaml(*wanted)) return changed;
     // As when a variant needs what is being removed.
@@ -96,8 +98,10 @@ std::string searched_text(const RunDocument* document, const Recording& run) {
 std::optional<std::string> stand_in_for(std::string_view name, std::string_view text,
                                         std::string_view language) {
     if (!text.starts_with("scenario:") && !text.contains("\nscenario:")) return std::nullopt;
+    // A draft belongs to the text that it was typed into, so each file needs another.
     return fmt::format(
-        "scenario: draft\ntitle: {}\ncluster: {{brokers: 1}}\nclients: {{}}\nexpect: {{}}\n",
+        "scenario: draft-{:x}\ntitle: {}\ncluster: {{brokers: 1}}\nclients: {{}}\nexpect: {{}}\n",
+        core::hash64(text) & 0xffffffU,
         scenario::yaml_scalar(Speech(language)(msg("An empty cluster, because {} has a mistake"),
                                                name.substr(name.find_last_of("/\\") + 1))));
 }
@@ -160,13 +164,11 @@ RunDocument with_fix(const RunDocument& document, const std::vector<std::string>
                      const Recording& fixed) {
     RunDocument changed = document;
     changed.variant = fixed.scenario().variant;
-    for (const std::string& setting : settings) {
-        set_in_place(changed, setting);
-        // If the user's document cannot take it, the next search still shows the failure.
-        if (changed.subject != nullptr)
-            changed.subject = std::make_shared<const RunDocument>(
-                with_yaml_setting(*changed.subject, setting).value_or(*changed.subject));
-    }
+    for (const std::string& setting : settings) set_in_place(changed, setting);
+    // If the user's document cannot take it, the next search still shows the failure.
+    if (changed.subject != nullptr)
+        changed.subject = std::make_shared<const RunDocument>(
+            with_yaml_settings(*changed.subject, settings).value_or(*changed.subject));
     if (const auto own = load_text(changed))
         for (const std::string& setting : expectation_changes(own->expect, fixed.scenario().expect))
             set_in_place(changed, setting);
@@ -181,13 +183,13 @@ std::expected<RunDocument, std::string> with_setting(const RunDocument& document
     const std::size_t sign = setting.find('=');
     const std::string value = setting.substr(sign + 1);
     const auto as_text = [&] {
-        return with_yaml_setting(document,
-                                 setting.substr(0, sign + 1) + scenario::yaml_scalar(value));
+        return with_yaml_settings(document,
+                                  {setting.substr(0, sign + 1) + scenario::yaml_scalar(value)});
     };
     // YAML would drop the rest of `order #{n}` as a comment.
     if (value.starts_with('#') || (value.contains(" #") && value.find_first_of("\"'[{") != 0))
         return as_text();
-    auto changed = with_yaml_setting(document, setting);
+    auto changed = with_yaml_settings(document, {setting});
     if (changed || !value.starts_with('{')) return changed;
     // `{n} items` is a template.
     return as_text().or_else([&](const std::string&) { return changed; });

@@ -59,6 +59,10 @@ bool LessonInput::perform(const Action& action, lesson::LessonController& contro
         case Verb::back: moves = player.back(); break;
         case Verb::skip: moves = player.leave_challenge(); break;
         case Verb::start_over:
+            if (!action.value.empty() && before == lesson::Phase::trying) {
+                controller.choose_settings(player.records()[player.step()].moves.settings);
+                return true;
+            }
             player.return_to_lesson();
             moves = true;
             break;

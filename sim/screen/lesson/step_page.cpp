@@ -154,8 +154,12 @@ private:
             row.add(Kind::button, "impossible", say_("It cannot be done"),
                     {Verb::claim_impossible});
         if (screen_.tries && screen_.phase == Phase::trying) {
-            row.add(Kind::button, "again", say_("Start over"), {Verb::start_over}).is_enabled =
-                screen_.attempts > 0;
+            if (screen_.has_earlier_settings)
+                row.add(Kind::button, "lastSettings", say_("Use my last settings"),
+                        {Verb::start_over, "last"});
+            else
+                row.add(Kind::button, "again", say_("Start over"), {Verb::start_over}).is_enabled =
+                    screen_.attempts > 0;
             row.add(Kind::button, "leaveChallenge", say_("Skip"), {Verb::skip});
         }
         if (screen_.phase == Phase::finished && !screen_.is_lab)

@@ -85,7 +85,7 @@ enum class Verb : std::uint8_t {
     enter_number,
     count_votes,  ///< `target` is an answer's position
     submit,
-    start_over,
+    start_over,  ///< not empty: with the settings of the last attempt
     skip,
     claim_impossible,
     stop_claim,

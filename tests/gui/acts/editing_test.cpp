@@ -2,6 +2,8 @@
 
 #include "gui/editor/editing.h"
 #include "gui/editor/scenario_editor.h"
+#include "gui/panels/results/problems_panel.h"
+#include "gui/panels/top_bar.h"
 #include "sim/scenario/load.h"
 #include "tests/gui/support/scripted_window.h"
 
@@ -144,6 +146,48 @@ TEST_F(EditedFile, quitting_keeps_the_actions_until_they_are_undone) {
         later.workspace.undo();
         later.window.close();
     }
+}
+
+TEST_F(EditedFile, a_variant_has_the_unsaved_text_the_typing_and_the_actions) {
+    gui::Editing& editing = window.editing();
+    editing.setText(editing.text() +
+                    u"variants: [{name: safe, set: {clients.shop.producer.acks: all}}]\n"_s);
+    lines({"wait idle"});
+    act();
+    editing.setText(editing.text() + u"unfinished: ["_s);
+    Q_EMIT window.findChild<gui::TopBar*>()->variantWanted(u"safe"_s);
+    lines({"wait idle"});
+    EXPECT_EQ(workspace.recording().scenario().variant, "safe");
+    EXPECT_EQ(faults_in(workspace), 3U);
+    EXPECT_TRUE(editing.text().endsWith(u"unfinished: ["_s));
+}
+
+TEST_F(EditedFile, discarding_typing_after_a_restart_keeps_what_had_run) {
+    window.editing().setKeeps(true);
+    window.editing().setText(window.editing().text() + u"# valid\n"_s);
+    lines({"wait idle"});
+    act();
+    window.editing().setText(window.editing().text() + u"unfinished: ["_s);
+    window.close();
+    ScriptedWindow later;
+    later.window.editing().setKeeps(true);
+    later.line(u"open "_s + path());
+    later.lines({"expect unfinished: [", "click button:discardDraft"});
+    EXPECT_TRUE(later.window.editing().text().endsWith(u"# valid\n"_s));
+    EXPECT_EQ(faults_in(later.workspace), 3U);
+}
+
+TEST_F(EditedFile, discarding_typing_in_a_file_with_a_mistake_returns_to_that_file) {
+    line(u"open dup-lost-response"_s);
+    write(QString::fromUtf8(shop_file).replace(u"count: 10"_s, u"count: x10"_s));
+    script.step(u"open "_s + path());
+    lines({"refuse Discard my typing", "refuse not saved", "type y", "click button:discardDraft"});
+    EXPECT_EQ(window.editing().text(), read());
+}
+
+TEST_F(EditedFile, the_problems_come_back_when_the_editor_closes) {
+    lines({"resize 1366x768", "click button:edit", "click button:edit"});
+    EXPECT_GT(window.problems().visibleRegion().boundingRect().width(), 250);
 }
 
 TEST_F(EditedFile, a_dropped_file_opens_and_becomes_a_recent_one) {

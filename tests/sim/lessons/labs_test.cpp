@@ -61,6 +61,8 @@ TEST(SavedAnswers, add_to_those_of_the_device_and_replace_none) {
     phone.lessons["lab@é1"] = {.finished = true, .steps = {{.reached = true, .moves = {{"x"}}}}};
     laptop.lessons["a"].steps = {{.revealed = true}};
     laptop.lessons["lab@é1"].steps = {{.attempts = 3, .moves = {{"y"}}}};
+    EXPECT_FALSE(with_saved_answers(laptop, phone.to_json(), "en")) << "it may be somebody else's";
+    phone.name = laptop.name = "Ana";
     Progress merged = with_saved_answers(laptop, phone.to_json(), "en").value();
     EXPECT_EQ(merged.student, phone.student);
     EXPECT_EQ(mark_of(merged, "").right, 1U);
@@ -73,7 +75,8 @@ TEST(SavedAnswers, add_to_those_of_the_device_and_replace_none) {
     EXPECT_TRUE(with_saved_answers(laptop, phone.to_json(), "en").has_value());
     laptop.student = "e1";
     EXPECT_THAT(with_saved_answers(laptop, phone.to_json(), "en").error(),
-                HasSubstr("yours is e1"));
+                HasSubstr("If you are É１"));
+    EXPECT_FALSE(with_saved_answers({.name = "Ben"}, phone.to_json(), "en"));
 }
 
 /// The lab as later releases might run it: a little earlier, later, faster or slower.

@@ -82,7 +82,7 @@ void add_steps_and_fix(const Pad& pad, const Diagnosis& answer, Callout& callout
             {.id = fmt::format("step:{}", callout.steps.size()),
              .text = pad.say("{:.2f} s: {}", static_cast<double>(step.time.ns) / 1e9, step.text),
              .look = step.time == pad.sandbox.now() ? Button::Look::chosen : Button::Look::plain});
-    callout.fix = answer.advice;
+    if (!answer.advice.empty()) callout.fix = pad.say("Fix: ") + answer.advice;
     if (!answer.result.empty()) callout.fix += pad.say(" {}", answer.result);
 }
 

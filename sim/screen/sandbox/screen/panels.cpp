@@ -60,6 +60,9 @@ std::vector<Button> first_tools(const Pad& pad, bool with_icons) {
         buttons.push_back(button_of(tool, pad.state.tool, pad.language));
         if (!with_icons) buttons.back().icon = Icon::none;
     }
+    buttons.push_back(button_of(Tool::other, pad.state.tool, pad.language));
+    buttons.back().text = with_icons ? pad.say("More…") : "";
+    if (with_icons) buttons.back().icon = Icon::none;
     return buttons;
 }
 
@@ -84,7 +87,7 @@ scene::TextStyle hint_style(const Pad& pad) {
 }  // namespace
 
 double draw_tools(Pad& pad, Rect area) {
-    constexpr double width = 540;
+    constexpr double width = 600;
     pad.button_row({area.x, area.y + 2, width, 34}, first_tools(pad, true));
     pad.sketch.text({area.x, area.y + 39, width, 20}, pad.hint(pad.state), hint_style(pad));
     return area.x + width;

@@ -168,8 +168,11 @@ Request Screen::press_node(const std::string& node) {
         perform(command_of(tool, node));
         return Request::none;
     }
-    state_.subject = ShownNode{node};
-    return std::exchange(state_.tool, std::nullopt) ? Request::choose : Request::none;
+    // A menu names what is there now, such as an offset, so the clock waits for the choice.
+    const bool has_menu = std::exchange(state_.tool, std::nullopt).has_value();
+    state_.subject =
+        ShownNode{.node = node, .resumes = has_menu && std::exchange(state_.is_playing, false)};
+    return has_menu ? Request::choose : Request::none;
 }
 
 Request Screen::press(std::string_view entity, double across) {

@@ -62,7 +62,7 @@ public:
 
     /// Shows another script at `now`, with the clock stopped.
     void open(Script script, core::Instant now, core::Instant live);
-    /// The topic and the zoom, for a link, and the other way around.
+    /// The topic, the zoom and the callout's record, for a link, and the other way around.
     std::string shown() const;
     void show_again(std::string_view shown);
     void set_preferences(Preferences preferences) { state_.preferences = preferences; }

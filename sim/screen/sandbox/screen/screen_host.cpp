@@ -1,4 +1,5 @@
 // What the screen reports to its host. See hosted_screen.h.
+#include "sim/scenario/format/forms.h"
 #include "sim/screen/sandbox/model/saved_sandbox.h"
 #include "sim/screen/sandbox/model/start_settings.h"
 #include "sim/screen/sandbox/screen/controls.h"
@@ -45,7 +46,12 @@ bool Screen::edit_settings(const ui::Action& action, std::string_view language) 
 std::string Screen::scenario_text() const { return sandbox_.scenario_text(); }
 
 std::string Screen::shown() const {
-    return fmt::format("{} {}", state_.topic, state_.zoom.value_or(-1));
+    std::string words = fmt::format("{} {}", state_.topic, state_.zoom.value_or(-1));
+    if (const ShownRecord* record = state_.shown_record())
+        words += fmt::format(" {} {} {:d}", scenario::to_string(record->name),
+                             record->harm ? check_of(*record->harm) : "none",
+                             record->opened.has_value());
+    return words;
 }
 
 void Screen::show_again(std::string_view shown) {
@@ -55,6 +61,21 @@ void Screen::show_again(std::string_view shown) {
     if (!(words >> topic >> zoom)) return;
     state_.topic = std::min<std::size_t>(topic, topics_max);
     if (zoom >= 0) state_.zoom = std::min(zoom, partitions_max);
+    std::string name;
+    std::string check;
+    bool is_opened = false;
+    words >> name >> check >> is_opened;
+    const std::optional<scenario::RecordName> record = scenario::parse_record(name);
+    if (!record) return;
+    using enum Harm::Kind;
+    ShownRecord again{.name = *record};
+    for (const auto kind :
+         {lost, skipped, written_twice, processed_twice, written_late, processed_late})
+        if (check == check_of(kind)) again.harm = kind;
+    again.is_explained = again.harm && !state_.preferences.is_slide;
+    if (is_opened && again.is_explained) again.opened = sandbox_.now();
+    forget_subject();
+    state_.subject = std::move(again);
 }
 
 std::string Screen::saved_text() const { return sandbox::saved_text(sandbox_); }
@@ -70,7 +91,8 @@ std::optional<Focus> Screen::focus() const {
 
 std::optional<Inquiry> Screen::take_inquiry(std::string_view language) {
     auto* shown = std::get_if<ShownRecord>(&state_.subject);
-    if (shown == nullptr || !shown->is_explained || shown->language == language)
+    if (shown == nullptr || !shown->is_explained || shown->language == language ||
+        (shown->language.empty() && sandbox_.is_catching_up()))
         return std::nullopt;
     shown->language = language;
     shown->answer.reset();

@@ -97,6 +97,7 @@ Menu Screen::menu(std::string_view language) const {
 
 Request Screen::press_menu(std::string_view entry, ShownNode& shown) {
     if (const auto tool = stage::tool_named(entry)) {
+        state_.is_playing |= shown.resumes;
         perform(command_of(*tool, shown.node));
         return Request::none;
     }
@@ -107,10 +108,10 @@ Request Screen::press_menu(std::string_view entry, ShownNode& shown) {
         return Request::choose;
     }
     if (!is_way) shown.act = id;
-    // The cluster may have moved on while the menu was open.
     const std::vector<Act> acts = acts_of(shown, sandbox_.run());
     const auto act = std::ranges::find(acts, shown.act, &Act::id);
     if (act != acts.end() && !is_way && act->choices.size() > 1) return Request::choose;
+    state_.is_playing |= shown.resumes;
     state_.notice = Refusal::not_possible_now;
     if (act == acts.end()) return Request::none;
     const auto way =

@@ -50,6 +50,7 @@ std::string Words::role(std::string_view name, const Topic& topic) const {
         if (one.partition.topic == *topic_name && one.isr.contains(known->broker) &&
             one.leader != core::no_broker)
             (one.leader == known->broker ? owned : followed).push_back(one.partition.index);
+    if (followed.empty()) return say("Leader of {}.", partitions(topic, owned));
     return say("Leader of {}. Follower in the ISR of {}.", partitions(topic, owned),
                partitions(topic, followed));
 }

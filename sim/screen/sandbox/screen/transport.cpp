@@ -30,6 +30,10 @@ scene::TimelineState timeline_of(const Pad& pad) {
 std::optional<scene::TimelineMark> mark_of(const Firing& firing, std::string_view language) {
     scene::TimelineMark mark = scene::fault_mark(
         firing.time, firing.action, firing.nodes.empty() ? "" : firing.nodes.front(), language);
+    if (firing.action.starts_with("disk.") && firing.action != "disk.flush") {
+        mark.icon = Icon::close;
+        mark.label = msg("Disk fault").in(language);
+    }
     if (mark.icon == Icon::none) return std::nullopt;
     if (firing.action == "lose" && firing.api != core::ApiKey::none)
         mark.label =

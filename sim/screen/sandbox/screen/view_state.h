@@ -40,6 +40,7 @@ struct ShownNode {
     // the ways to do this action instead of the actions.
     std::string part = {};
     std::string act = {};
+    bool resumes = false;  ///< its menu has stopped the clock
 };
 /// The run is being repeated with a fix, up to where it had been.
 struct Retrial {

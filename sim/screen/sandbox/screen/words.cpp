@@ -37,6 +37,7 @@ std::string Words::condition(std::string_view node) const {
         case ProcessState::paused: return say("paused");
         case ProcessState::up: break;
     }
+    if (known->gave_up) return say("gave up");
     if (const Firing* cut = sandbox_.run().cut_of(node))
         return cut->action == "isolate" ? say("isolated") : say("link cut");
     if (node.starts_with("broker") && (!known->registered || known->fenced)) return say("joining");

@@ -130,5 +130,18 @@ TEST(SettingsForm, every_library_value_can_be_entered_as_it_is_shown) {
     }
 }
 
+TEST(MinimizedRun, a_fix_reaches_the_users_text_even_if_its_settings_need_each_other) {
+    const std::string text =
+        "scenario: a\ntitle: A\ncluster: {topics: {orders: {}}}\nexpect: {}\nclients:  # mine\n"
+        "  shop: {producer: {acks: 1, enable.idempotence: false}, send: {topic: orders, count: "
+        "1}}\n";
+    const std::vector<std::string> fix{R"(clients.shop.producer."enable.idempotence"=true)",
+                                       "clients.shop.producer.acks=all"};
+    const auto fixed = sim::Recording::make(sim::scenario::load(text, "a", {.sets = fix}).value());
+    const sim::RunDocument view = with_fix(sim::as_view_of({.text = text}, text), fix, *fixed);
+    EXPECT_TRUE(view.subject->text.contains("{acks: all, enable.idempotence: true}"))
+        << view.subject->text;
+}
+
 }  // namespace
 }  // namespace brokerscope::sim

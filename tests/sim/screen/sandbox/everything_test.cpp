@@ -69,6 +69,19 @@ TEST(SandboxFaults, one_on_a_disk_or_a_link_is_in_the_picture) {
     EXPECT_NE(picture.find("link:broker-1~broker-2"), nullptr);
 }
 
+TEST(SandboxLinks, one_holds_the_record_of_the_callout) {
+    SandboxPlayer player;
+    player.wait(5);
+    player.press({"button:play", "button:score:sent", "button:score:sent"});
+    const Sandbox& own = player.screen.sandbox();
+    Screen other;
+    other.open(own.script(), own.now(), own.live());
+    other.show_again(player.screen.shown());
+    other.advance(0.1);
+    ASSERT_TRUE(other.focus());
+    EXPECT_EQ(other.focus().value().record, player.screen.focus().value().record);
+}
+
 TEST(SandboxSettings, one_holds_for_later_clients_and_topics_too) {
     SandboxPlayer player;
     for (const char* path : {R"(clients.producer-1.producer."linger.ms")",
