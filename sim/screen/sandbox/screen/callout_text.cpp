@@ -111,6 +111,7 @@ Callout about_node(const Pad& pad, const std::string& node) {
     Callout callout{pad.say("{}: {}", node, condition.empty() ? pad.say("running") : condition),
                     pad.role(node, pad.topic)};
     offer_restart(pad, node, callout);
+    callout.buttons.push_back({"actions", pad.say("Actions")});
     return callout;
 }
 

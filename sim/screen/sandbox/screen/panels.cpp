@@ -60,15 +60,15 @@ std::vector<Button> first_tools(const Pad& pad, bool with_icons) {
         buttons.push_back(button_of(tool, pad.state.tool, pad.language));
         if (!with_icons) buttons.back().icon = Icon::none;
     }
-    buttons.push_back(button_of(Tool::other, pad.state.tool, pad.language));
-    buttons.back().text = with_icons ? pad.say("More…") : "";
-    if (with_icons) buttons.back().icon = Icon::none;
     return buttons;
 }
 
 std::vector<Button> further_tools(const Pad& pad) {
     std::vector<Button> buttons{button_of(Tool::pause, pad.state.tool, pad.language),
                                 button_of(Tool::drop_request, pad.state.tool, pad.language)};
+    buttons.push_back(button_of(Tool::other, pad.state.tool, pad.language));
+    buttons.back().text = pad.say("Other");
+    for (Button& button : buttons) button.icon = Icon::none;
     buttons.push_back({"layers", pad.say("Layers"), Icon::none,
                        pad.state.stage.is_menu_open ? Button::Look::chosen : Button::Look::plain});
     return buttons;
@@ -87,7 +87,7 @@ scene::TextStyle hint_style(const Pad& pad) {
 }  // namespace
 
 double draw_tools(Pad& pad, Rect area) {
-    constexpr double width = 600;
+    constexpr double width = 540;
     pad.button_row({area.x, area.y + 2, width, 34}, first_tools(pad, true));
     pad.sketch.text({area.x, area.y + 39, width, 20}, pad.hint(pad.state), hint_style(pad));
     return area.x + width;
@@ -129,9 +129,9 @@ double stack_settings(Pad& pad, Rect area) {
     area.y += 50;
     if (!pad.state.shows_all_controls) return area.y;
     area.y = wrap_settings(pad, area, further_settings(pad));
-    pad.button_row({area.x, area.y, area.width - 110, 40}, further_tools(pad));
-    draw_score(pad, {area.right() - 104, area.y, 104, 40}, pad.account.scores(), Score::acked);
-    return area.y + 50;
+    pad.button_row({area.x, area.y, area.width, 40}, further_tools(pad));
+    draw_score(pad, {area.x, area.y + 50, 104, 40}, pad.account.scores(), Score::acked);
+    return area.y + 100;
 }
 
 }  // namespace brokerscope::sim::sandbox

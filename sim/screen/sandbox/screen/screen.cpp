@@ -142,6 +142,11 @@ Request Screen::press_button(std::string_view id) {
     if (id == "save") return Request::save;
     if (id == "key") return Request::ask_for_key;
     if (id == "value") return Request::ask_for_value;
+    if (const auto* shown = std::get_if<ShownNode>(&state_.subject);
+        shown != nullptr && id == "actions") {
+        state_.tool = Tool::other;
+        return press_node(std::string(shown->node));
+    }
     if (id == "trace") return focus() ? Request::list_problems : Request::none;
     const bool is_searching = std::holds_alternative<Searching>(state_.subject);
     if (id == "break") {

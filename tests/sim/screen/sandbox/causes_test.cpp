@@ -200,7 +200,7 @@ TEST_F(SandboxCauses, a_fix_for_one_problem_leads_to_the_next) {
     EXPECT_THAT(texts(), HasSubstr("Rewind, try"));
 }
 
-TEST_F(SandboxCauses, a_fix_that_has_no_control_is_named_but_not_offered) {
+TEST_F(SandboxCauses, a_fix_that_has_no_control_is_offered_too) {
     Script script;
     script.start.topics[0].settings.commit = CommitMode::automatic;
     screen = Screen(script);
@@ -210,8 +210,10 @@ TEST_F(SandboxCauses, a_fix_that_has_no_control_is_named_but_not_offered) {
     press({"button:score:duplicated"});
     explain("en");
     EXPECT_THAT(texts(), HasSubstr("skip known IDs"));
-    EXPECT_EQ(picture().find("button:remedy"), nullptr);
     EXPECT_EQ(screen.press("button:trace"), Request::list_problems);
+    press({"button:remedy"});
+    wait(40);
+    EXPECT_EQ(score("duplicated"), 0);
 }
 
 TEST_F(SandboxCauses, a_removed_group_is_not_waited_for) {

@@ -69,6 +69,16 @@ TEST(SandboxFaults, one_on_a_disk_or_a_link_is_in_the_picture) {
     EXPECT_NE(picture.find("link:broker-1~broker-2"), nullptr);
 }
 
+TEST(SandboxFaults, a_click_on_a_node_leads_to_its_menu_and_the_clock_waits_for_the_choice) {
+    SandboxPlayer player;
+    player.press({"node:broker-1"});
+    ASSERT_NE(player.picture().find("button:actions"), nullptr);
+    ASSERT_EQ(player.screen.press("button:actions"), Request::choose);
+    EXPECT_FALSE(player.screen.state().is_playing);
+    player.screen.press("use:crash");
+    EXPECT_TRUE(player.screen.state().is_playing);
+}
+
 TEST(SandboxLinks, one_holds_the_record_of_the_callout) {
     SandboxPlayer player;
     player.wait(5);
