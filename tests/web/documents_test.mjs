@@ -129,7 +129,7 @@ expect: {}`).toString('base64url'), laptop, async page => {
       await page.locator('.cm-line').last().click()
       await page.keyboard.type('\nseed: [')
       await page.locator('.search td button').first().click()
-      await page.locator('[data-id=cause]').waitFor()
+      await page.getByRole('heading', { name: /^Minimal/ }).waitFor()
       assert.equal(await page.locator('.cm-line', { hasText: 'seed: [' }).count(), 0)
       await button(page, 'Back to your scenario').click()
       await button(page, 'Discard my typing').click()

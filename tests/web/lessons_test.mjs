@@ -44,7 +44,7 @@ async function play(page, name, solve = claimImpossible) {
       assert.ok(now.text.length > 20, `step ${now.step} says nothing`)
       told += 1
     }
-    const isPlaying = now.phase === 'going' || now.text.endsWith('Show result')
+    const isPlaying = now.phase === 'going' || now.text.includes('Show result')
     if (!isPlaying) {
       await assertFits(page)
       await shoot(page, `${name}-${now.step}-${now.phase}`)

@@ -92,7 +92,7 @@ std::map<std::string, std::string> course_files(const Library& library, Site& si
         bundle["library/" +
                std::filesystem::path(entry.path).lexically_relative(root).generic_string()] =
             published_text(entry.path);
-    for (const std::string name : {"glossary.yaml", "search.yaml"})
+    for (const std::string name : {"glossary.yaml", "search.yaml", "confirmed.txt"})
         if (const auto text = text_of_file((root / name).generic_string()))
             bundle["library/" + name] = *text;
     std::map<std::string, std::size_t> own;
