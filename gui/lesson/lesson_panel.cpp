@@ -161,10 +161,10 @@ void LessonPanel::askToReveal(const std::function<void()>& then) {
 }
 
 Answer<QString> LessonPanel::startAfresh() {
-    const QString kept = QDir(settingsFolder())
-                             .filePath(QStringLiteral("answers-%1.json")
-                                           .arg(QDateTime::currentDateTime().toString(
-                                               QStringLiteral("yyyyMMdd-HHmmsszzz"))));
+    QString kept = QDir(settingsFolder())
+                       .filePath(QStringLiteral("answers-%1.json")
+                                     .arg(QDateTime::currentDateTime().toString(
+                                         QStringLiteral("yyyyMMdd-HHmmsszzz"))));
     const SaveResult saved =
         saveFile(kept, progress_.to_json(), FileKind::output, workspace_.language());
     if (!saved) return std::unexpected(saved.error());

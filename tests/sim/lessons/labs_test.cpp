@@ -4,6 +4,7 @@
 #include "sim/lessons/play/grading.h"
 #include "sim/lessons/play/merged_answers.h"
 #include "sim/lessons/play/progress_file.h"
+#include "sim/scenario/load.h"
 #include "sim/scenario/write/stored_text.h"
 #include "sim/screen/actions/aim.h"
 #include "sim/screen/playback/playhead.h"
