@@ -190,7 +190,10 @@ export class BlockView {
     // The engine's echo lags behind the typing.
     if (isNew && (!echoes || field !== document.activeElement)) field.value = block.value ?? ''
     if (echoes) field.oninput = () => send(field.value)
-    if (kind === 'setting') field.onchange = () => send(field.value)
+    // Not every browser reports Enter as a change, and none must make it two.
+    const commit = () => { if ((field.dataset.sent ?? '') !== field.value) send(field.dataset.sent = field.value) }
+    if (kind === 'setting' && isNew) field.dataset.sent = field.value
+    if (kind === 'setting') field.onchange = commit
     if (parts && !field.hasAttribute('list')) {
       field.setAttribute('list', id)
       field.append(h('datalist', { id }, ...parts.map(({ text }) => h('option', '', text))))
@@ -198,6 +201,7 @@ export class BlockView {
     field.onkeydown = ({ key, isComposing }) => {
       if (key !== 'Enter' || isComposing) return
       if (kind === 'field') send(field.value)
+      else if (kind === 'setting') commit()
       else if (kind === 'number' && this.onEnter) this.perform(this.onEnter)
       else if (block.action?.do === 'find') this.followEnter()
     }
