@@ -279,7 +279,13 @@ DecidingEvents::Decision DecidingEvents::undelivered(RecordSlot record, RecordEn
         const Scope& scope = worker->scope();
         const std::string name = scope.rule.processes ? scope.effect_name() : scope.name;
         const auto skip = skips_.find({scope.name, name, history_.origin(record)});
-        if (skip != skips_.end()) return skipped(scope, end, skip->second);
+        if (skip != skips_.end()) {
+            // Until its send has ended, a retry can write another copy, which may be processed.
+            const bool may_be_retried = evidence_.is_ongoing() &&
+                                        history_.state(record).acked == trace::no_event &&
+                                        failed(record) == trace::no_event;
+            return may_be_retried ? Decision{} : skipped(scope, end, skip->second);
+        }
     }
     if (class_of(end) == RecordClass::removed) return {removed(record, end)};
     return {};

@@ -115,8 +115,9 @@ TEST(SandboxScore, has_the_records_of_the_saved_file_even_if_a_producer_is_down)
 
 // A record in flight, or in the hands of a consumer that has committed it, is not lost yet.
 TEST(SandboxScore, counts_every_sent_record_and_never_takes_back_a_loss) {
-    // A committed offset that fails validation, a seek before a revocation, and two owners at once.
-    std::vector<std::uint64_t> seeds{1053, 1098, 1101};
+    // A committed offset that fails validation, a seek before a revocation, two owners at once,
+    // and retries of records that a share group has skipped.
+    std::vector<std::uint64_t> seeds{1053, 1098, 1101, 1062};
     seeds.append_range(test::property_seeds(25));
     for (const std::uint64_t seed : seeds) {
         SCOPED_TRACE(fmt::format("seed {}", seed));
