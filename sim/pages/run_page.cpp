@@ -8,6 +8,7 @@
 #include "sim/screen/document/text_edits.h"
 #include "sim/screen/files/opening.h"
 #include "sim/screen/playback/tracks_view.h"
+#include "sim/screen/results/differences_page.h"
 #include "sim/screen/results/explanation_page.h"
 #include "sim/screen/results/problems_page.h"
 #include "sim/session/stored_run.h"
@@ -282,9 +283,7 @@ private:
             (!screen_.branches().can_undo() || has_key(document_.portable_text(), "variants")))
             for (const scenario::VariantInfo& one : story.variants)
                 variants.push_back({{"id", one.name},
-                                    {"title", one.title.by_language.empty()
-                                                  ? one.name
-                                                  : std::string(one.title.in(language))}});
+                                    {"title", ui::variant_title(story, one.name, context_.say)}});
         const auto& document = screen_.branches().current().document;
         return {{"isUndiagnosed", problems().chosen() && problems().diagnosis() == nullptr},
                 {"text", document != nullptr ? Json(document->text) : Json()},
