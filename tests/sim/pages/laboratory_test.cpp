@@ -37,8 +37,8 @@ TEST_F(WebEngine, a_sandbox_link_keeps_the_key_and_the_value_of_a_record) {
 TEST_F(WebEngine, a_sandbox_link_opens_without_its_version_but_not_with_a_later_one) {
     const Json place = open({{"sandbox", ""}});
     Json script = Json::parse(place["sandbox"].get<std::string>());
-    EXPECT_EQ(script["version"], 4);
-    script.erase("behavior_level");
+    EXPECT_EQ(script["version"], 5);
+    script.erase("others");
     script["version"] = 2;
     script["topics"][0][0].erase(7);  // version 2 has no share groups
     const Json reopened =

@@ -18,9 +18,6 @@ using Json = nlohmann::json;
 /// Version 4 has no `Inject` and no `Setup::others`, 2 also no share groups, and 1 also no
 /// reassignments and no sending by hand. Links of release 0.2.0 do not state it.
 constexpr int script_version = 5;
-/// Version 4 adds only this member. Release 0.4.0 needs it to open a sandbox, and nothing else
-/// does.
-constexpr std::pair<const char*, int> member_of_version_4{"behavior_level", 4};
 
 // In the order of the enumerators.
 constexpr std::array<std::string_view, 5> thing_words{"brokers", "topics", "producers", "groups",
@@ -170,20 +167,14 @@ std::string script_text(const Script& script) {
         topics.push_back({json_of(topic.settings), topic.producers, topic.groups});
     Json steps = Json::array();
     for (const Step& step : script.steps) steps.push_back(json_of(step));
-    // A site of an earlier release can then open every link that needs nothing new.
-    const bool fits_version_4 =
-        script.start.others.empty() && std::ranges::none_of(script.steps, [](const Step& step) {
-            return std::holds_alternative<Inject>(step.command);
-        });
-    Json all{{"version", fits_version_4 ? 4 : script_version},
-             {member_of_version_4.first, member_of_version_4.second},
-             {"brokers", script.start.brokers},
-             {"controllers", script.start.controllers},
-             {"topics", std::move(topics)},
-             {"seed", script.seed},
-             {"found", script.found},
-             {"steps", std::move(steps)}};
-    if (!fits_version_4) all["others"] = script.start.others;
+    const Json all{{"version", script_version},
+                   {"brokers", script.start.brokers},
+                   {"controllers", script.start.controllers},
+                   {"topics", std::move(topics)},
+                   {"others", script.start.others},
+                   {"seed", script.seed},
+                   {"found", script.found},
+                   {"steps", std::move(steps)}};
     return all.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
