@@ -168,6 +168,7 @@ std::string script_text(const Script& script) {
     Json steps = Json::array();
     for (const Step& step : script.steps) steps.push_back(json_of(step));
     const Json all{{"version", script_version},
+                   {"behavior_level", 4},  // in every stored sandbox since version 4
                    {"brokers", script.start.brokers},
                    {"controllers", script.start.controllers},
                    {"topics", std::move(topics)},
