@@ -202,6 +202,17 @@ trace::EventId DecidingEvents::passed_after(const Scope& scope, Skip skip,
                : trace::no_event;
 }
 
+/// A share group does not come back to an offset that it has finished. But a new leader loads the
+/// group's state only for its first fetch, and that state may have lost its latest part too.
+bool DecidingEvents::has_share_state(const ScopeState::PartitionProgress& progress, Skip skip,
+                                     trace::EventId written) const {
+    const auto starts = run_.incidents.leader_starts.find(history_.partitions()[skip.partition]);
+    if (starts == run_.incidents.leader_starts.end()) return true;
+    const auto next = std::ranges::upper_bound(starts->second, written, {}, &LeaderStart::event);
+    return next == starts->second.begin() || progress.share.moves.empty() ||
+           progress.share.moves.back().event > std::prev(next)->event;
+}
+
 /// During a rebalance, the old owner of a partition can still hold what the new owner has polled.
 trace::EventId DecidingEvents::dropped_by_all(const ScopeState::PartitionProgress& progress,
                                               core::Offset offset, trace::EventId written,
@@ -239,9 +250,10 @@ DecidingEvents::Decision DecidingEvents::skipped(const Scope& scope, RecordEnd e
             decision.event = std::min(decision.event, reset.event);
             break;
         }
-        // A share group never comes back to an offset that it has finished.
         if (evidence_.is_ongoing() && !scope.rule.is_share)
             decision.event = passed_after(scope, skip, written);
+        else if (evidence_.is_ongoing() && !has_share_state(progress->second, skip, written))
+            decision.event = trace::no_event;
         else if (decision.event < written)
             decision.event = written;
         return decision;

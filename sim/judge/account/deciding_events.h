@@ -60,6 +60,8 @@ private:
     trace::EventId removed(RecordSlot record, RecordEnd end) const;
     Decision skipped(const Scope& scope, RecordEnd end, Skip skip) const;
     trace::EventId passed_after(const Scope& scope, Skip skip, trace::EventId written) const;
+    bool has_share_state(const ScopeState::PartitionProgress& progress, Skip skip,
+                         trace::EventId written) const;
     trace::EventId dropped_by_all(const ScopeState::PartitionProgress& progress,
                                   core::Offset offset, trace::EventId written,
                                   trace::EventId last_poll) const;
