@@ -3,6 +3,7 @@
 #include "sim/scenario/yaml/document.h"
 #include "sim/scenario/yaml/encoding.h"
 #include "sim/screen/document/saved_moment.h"
+#include "sim/screen/results/differences_page.h"
 #include "sim/session/library.h"
 
 #include <QCryptographicHash>
@@ -231,7 +232,8 @@ bool Editing::showVariant(const std::string& variant) {
     if (document() == nullptr || (!path_.isEmpty() && !isUnsaved())) return false;
     sim::RunDocument wanted = errors_.empty() ? draft() : whole();
     wanted.variant = variant;
-    change(wanted, variant.empty() ? workspace_.speech()("Base scenario") : variant);
+    change(wanted,
+           ui::variant_title(workspace_.recording().scenario(), variant, workspace_.speech()));
     return true;
 }
 

@@ -2,6 +2,7 @@
 // from one description to the next, so that the focus, typing and a click in progress survive.
 
 import { h, setText } from './dom.js'
+import { typedSetting } from './kept_work.js'
 import { say } from './preferences.js'
 import type { Block, Reply, Request, Row } from './protocol.js'
 import type { Remote } from './remote.js'
@@ -191,9 +192,23 @@ export class BlockView {
     if (isNew && (!echoes || field !== document.activeElement)) field.value = block.value ?? ''
     if (echoes) field.oninput = () => send(field.value)
     // Not every browser reports Enter as a change, and none must make it two.
-    const commit = () => { if ((field.dataset.sent ?? '') !== field.value) send(field.dataset.sent = field.value) }
-    if (kind === 'setting' && isNew) field.dataset.sent = field.value
-    if (kind === 'setting') field.onchange = commit
+    const commit = () => {
+      typedSetting.set()
+      if ((field.dataset.sent ?? '') !== field.value) send(field.dataset.sent = field.value)
+    }
+    if (kind === 'setting') {
+      const base = block.value ?? ''
+      const typed = typedSetting.get()
+      if (isNew) field.dataset.sent = base
+      if (typed?.id === id && typed.base === base && field.value !== typed.text) {
+        // It has survived a reload. With the focus, it is applied like any other typing.
+        field.value = typed.text
+        field.focus()
+      }
+      field.oninput = () => typedSetting.set({ id, base, text: field.value })
+      field.onchange = commit
+      field.onblur = () => { if (field.isConnected && document.hasFocus()) commit() }
+    }
     if (parts && !field.hasAttribute('list')) {
       field.setAttribute('list', id)
       field.append(h('datalist', { id }, ...parts.map(({ text }) => h('option', '', text))))

@@ -95,23 +95,32 @@ export function keptWork(): KeptDocument[] {
     .sort((one, other) => (other.changedAt ?? 0) - (one.changedAt ?? 0))
 }
 
-const auditKey = 'brokerscope.audit'
-let auditFiles: AuditFile[] | undefined
+const inTab = new Map<string, unknown>()
 
-/** They can hold passwords, so only this tab keeps them. */
-export function keptAuditFiles(): AuditFile[] | undefined {
-  try {
-    return auditFiles ??= JSON.parse(sessionStorage.getItem(auditKey) ?? '') as AuditFile[]
-  } catch {
-    return undefined
+/** What only this tab keeps. Storage can be full or forbidden, and then it lasts as long as the page. */
+function tabValue<Value>(key: string) {
+  return {
+    get(): Value | undefined {
+      try {
+        return (inTab.has(key) ? inTab.get(key) : JSON.parse(sessionStorage.getItem(key) ?? '')) as Value
+      } catch {
+        return undefined
+      }
+    },
+    set(value?: Value): void {
+      inTab.set(key, value)
+      try {
+        sessionStorage.setItem(key, JSON.stringify(value))
+      } catch {
+        // It is in memory.
+      }
+    },
   }
 }
 
-export function keepAuditFiles(files?: AuditFile[]): void {
-  auditFiles = files
-  try {
-    sessionStorage.setItem(auditKey, JSON.stringify(files))
-  } catch {
-    // They are in memory.
-  }
-}
+/** They can hold passwords. */
+export const auditFiles = tabValue<AuditFile[]>('brokerscope.audit')
+/** The value of each choice, by its verb. */
+export const auditChoices = tabValue<Record<string, unknown>>('brokerscope.audit-choices')
+/** What was typed over the value `base` of a setting, and not applied. */
+export const typedSetting = tabValue<{ id: string, base: string, text: string }>('brokerscope.setting')

@@ -6,7 +6,7 @@ import { BlockView } from './blocks.js'
 import { entry, notify, showDialog } from './dialogs.js'
 import { h } from './dom.js'
 import { checkSize, chooseFiles, saveFile } from './files.js'
-import { keepAuditFiles, keptAuditFiles, keptWork } from './kept_work.js'
+import { auditChoices, auditFiles, keptWork } from './kept_work.js'
 import type { Page } from './page.js'
 import { look, say } from './preferences.js'
 import type { Request } from './protocol.js'
@@ -20,7 +20,7 @@ async function listPage(
   const send = async (action?: Request, extra = {}) => {
     const reply = await view.ask(app.remote, { do: name, action, ...more(), ...extra })
     document.title = `${reply.page.label} · Brokerscope`
-    if (reply.files) keepAuditFiles(reply.files)
+    if (reply.files) auditFiles.set(reply.files)
     await app.serve(reply)
   }
   await send()
@@ -76,9 +76,11 @@ export async function auditPage(app: App): Promise<Page> {
   const page = await listPage(app, 'audit', ({ do: verb, target, value }) => {
     // Typing is stored at once, because the engine may be busy, and then be canceled.
     const field = { 'edit-file': 'text', 'name-file': 'name' }[verb]
-    if (field) keepAuditFiles(keptAuditFiles()?.map((file, place) => String(place) === target ? { ...file, [field]: value } : file))
+    if (field) auditFiles.set(auditFiles.get()?.map((file, place) => String(place) === target ? { ...file, [field]: value } : file))
+    if (verb === 'set-faults' || verb === 'set-client') auditChoices.set({ ...auditChoices.get(), [verb]: value })
     if (verb === 'choose-files') chooseFiles(true, all => void onFiles(all).catch(app.report))
     return verb === 'choose-files'
-  }, () => ({ files: keptAuditFiles() }))
+  }, () => ({ files: auditFiles.get() }))
+  for (const [verb, value] of Object.entries(auditChoices.get() ?? {})) await page.send({ do: verb, value })
   return { element: page.element, onFiles }
 }

@@ -55,9 +55,17 @@ export class RunPage implements Page {
     return this.editor.hasDraft
   }
 
+  get isEditing(): boolean {
+    return !this.editor.element.hidden
+  }
+
+  keep(): Promise<void> {
+    return this.app.keepDocument(this.ownTitle).catch(this.app.report)
+  }
+
   toggleEditor(): void {
     this.editor.toggle()
-    this.edit.ariaPressed = String(!this.editor.element.hidden)
+    this.edit.ariaPressed = String(this.isEditing)
   }
 
   onKey(event: KeyboardEvent): boolean {
@@ -101,9 +109,7 @@ export class RunPage implements Page {
         h('pre', '', run.report)))
     if (this.hash !== run.hash) this.explanation.show({ kind: 'column' })
     if (!run.isView || !this.ownTitle) this.ownTitle = run.title
-    if (this.hash && (this.hash !== run.hash || this.text !== run.text)) {
-      this.app.keepDocument(this.ownTitle).catch(this.app.report)
-    }
+    if (this.hash && (this.hash !== run.hash || this.text !== run.text)) void this.keep()
     const text = run.text ?? ''
     // Only the settings of a minimized run go into the user's document, so its text is kept too.
     if (run.isView && this.editor.hasTyped(text)) storeDocument({ text }, run.title, { text: this.text ?? '' })
@@ -112,12 +118,14 @@ export class RunPage implements Page {
     this.hash = run.hash
     this.text = run.text
     this.editor.show(text, run.title)
-    this.edit.ariaPressed = String(!this.editor.element.hidden)
+    this.edit.ariaPressed = String(this.isEditing)
     this.search.refresh()
   }
 
   private async showVariant(variant: string): Promise<void> {
-    const { scenario, text } = await this.app.remote.call<Place>({ do: 'place' })
+    const { scenario, text, isChanged } = await this.app.remote.call<Place>({ do: 'place' })
+    // Within the user's work, it is one more step that Undo takes back.
+    if (isChanged || this.isEditing) return this.app.command({ do: 'variant', value: variant })
     await this.app.go({ scenario, text, variant })
   }
 

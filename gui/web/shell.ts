@@ -52,6 +52,7 @@ export class Shell implements App {
       if (isFresh && this.page instanceof LessonPage) location.hash = '#course'
     })
     addEventListener('keydown', event => { if (this.takeKey(event)) event.preventDefault() })
+    addEventListener('click', event => this.leaveEditor(event))
     acceptDrops(files => void this.openFiles(files).catch(this.report))
   }
 
@@ -297,6 +298,15 @@ export class Shell implements App {
     } catch (error) {
       this.report(error)
     }
+  }
+
+  /** A click on a link also applies a typed setting. Back must return to the document that has it. */
+  private leaveEditor(event: MouseEvent): void {
+    const link = event.target instanceof Element && event.target.closest<HTMLAnchorElement>('a[href^="#"]')
+    if (!link || event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey) return
+    if (!(this.page instanceof RunPage) || !this.page.isEditing) return
+    event.preventDefault()
+    void this.page.keep().then(() => { location.hash = link.hash })
   }
 
   private takeKey(event: KeyboardEvent): boolean {

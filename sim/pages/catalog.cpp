@@ -71,7 +71,8 @@ Json Catalog::audit(const Json& request) {
         }));
     Json reply{{"page", page_json(audit_.describe(std::nullopt, context_.say))}};
     if (!request.contains("files") || request.contains("added") ||
-        action.verb == ui::Verb::paste_file || action.verb == ui::Verb::remove_file) {
+        action.verb == ui::Verb::paste_file || action.verb == ui::Verb::remove_file ||
+        action.verb == ui::Verb::restore_file) {
         Json& files = reply["files"] = Json::array();
         for (const config_files::Source& file : audit_.files())
             files.push_back({{"name", file.path}, {"text", file.bytes}});

@@ -5,6 +5,7 @@
 #include "sim/screen/document/completion.h"
 #include "sim/screen/document/draft_page.h"
 #include "sim/screen/document/saved_moment.h"
+#include "sim/screen/results/differences_page.h"
 
 #include <algorithm>
 
@@ -149,11 +150,17 @@ std::optional<Reply> DocumentCommands::command(std::string_view name, const Json
         return rerun_or_refuse(prolonged(screen_.branches().current().document.get(), longer.text),
                                "longer");
     }
-    if (name != "settings" && name != "edit" && name != "check" && name != "leave-view")
+    if (name != "settings" && name != "edit" && name != "check" && name != "leave-view" &&
+        name != "variant")
         return on_search(name, request);
     auto document = whole();
     if (!document) return std::unexpected(context_.say("A trace cannot be edited."));
     if (name == "settings") return settings(action_of(request), *std::move(document));
+    if (name == "variant") {
+        document->variant = request.at("value");
+        return rerun_or_refuse(*document, ui::variant_title(screen_.recording()->scenario(),
+                                                            document->variant, context_.say));
+    }
     if (name == "leave-view")
         return rerun_or_refuse(document->subject != nullptr ? *document->subject : *document,
                                "yours");

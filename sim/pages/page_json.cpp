@@ -15,7 +15,7 @@ constexpr auto verb_names = std::to_array<std::string_view>({
     "reveal", "select-row", "examine-row", "explain", "open-problem", "ask-about-record",
     "go-to-step", "apply-fix", "compare-fix", "find-fix", "cancel-diagnosis", "play-from-start",
     "prolong", "open-search", "set-guarantee", "set-faults", "start-search", "stop-search",
-    "minimize", "leave-view", "edit-file", "name-file", "remove-file", "paste-file",
+    "minimize", "leave-view", "edit-file", "name-file", "remove-file", "restore-file", "paste-file",
     "choose-files", "set-client", "save-report", "watch", "find", "set", "set-name", "add-part",
     "go-to-mistake", "run-draft", "discard-draft", "edit-text", "open-scenario", "open-recent",
     "choose-concept", "open-course", "open-lesson", "open-glossary", "choose-track", "unfold",

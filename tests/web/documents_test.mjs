@@ -41,6 +41,32 @@ await runTests(site, {
       await lost(page, 0)
     }),
 
+  'a setting that is typed without Enter survives a reload, another page and Back': () =>
+    site.visit(link, laptop, async page => {
+      const acks = page.getByLabel('Producer cashier: acks')
+      await lost(page, 3)
+      await button(page, 'Edit').click()
+      await acks.fill('all')
+      await page.reload()
+      await button(page, 'Edit').click()
+      await acks.waitFor()
+      assert.equal(await acks.inputValue(), 'all')
+      await page.getByRole('link', { name: 'Library' }).click()
+      await button(page, 'Continue: Three topics').waitFor()
+      await page.goBack()
+      await entity(page, 'node:cashier').waitFor()
+      await button(page, 'Edit').click()
+      assert.equal(await acks.inputValue(), 'all')
+    }),
+
+  'the choices of an audit survive a reload': () =>
+    site.visit('#audit', laptop, async page => {
+      await page.getByLabel('Faults').selectOption({ index: 1 })
+      await page.reload()
+      await page.getByLabel('Faults').waitFor()
+      assert.equal(await page.getByLabel('Faults').inputValue(), 'All faults (slower)')
+    }),
+
   'the text editor is loaded on demand, completes keys and marks errors': () =>
     site.visit(link, laptop, async page => {
       await lost(page, 3)

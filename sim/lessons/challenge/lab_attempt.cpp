@@ -200,6 +200,26 @@ std::expected<Attempt, std::string> replay(const Lesson& lesson, const Try& task
     return attempt;
 }
 
+std::shared_ptr<const Recording> with_own_edits(const Recording& replayed, std::size_t actions,
+                                                const OnProgress& go_on) {
+    scenario::Scenario story = replayed.scenario();
+    ASSERT(actions <= story.faults.size());
+    const std::size_t own = story.faults.size() - actions;
+    std::vector<scenario::Fault> edits;
+    std::set<std::size_t> seen;
+    TraceReader reader(replayed.store());
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        const auto* fired = std::get_if<trace::FaultFired>(&event.payload);
+        if (fired == nullptr || std::cmp_less(fired->fault, own)) continue;
+        const auto number = static_cast<std::size_t>(fired->fault);
+        if (seen.insert(number).second)
+            edits.emplace_back(story.faults.at(number)).trigger = scenario::AtInstant{event.time};
+    }
+    story.faults.resize(own);
+    return Recording::make(std::move(story), std::move(edits), [&] { return go_on(0); });
+}
+
 std::expected<Moves, std::string> solution_moves(const Lesson& lab) {
     const Try& task = std::get<Try>(lab.steps.back().what);
     const auto story = with_settings(lab, task, task.solution_sets);

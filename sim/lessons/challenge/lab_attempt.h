@@ -33,6 +33,11 @@ std::expected<Attempt, std::string> replay(const Lesson& lesson, const Try& task
 std::expected<Attempt, std::string> replay(const Lesson& lab, const Moves& moves,
                                            const OnProgress& go_on);
 
+/// The run of `replay` with its last `actions` faults as the student's own edits, so that they can
+/// be undone and added to. Null if `go_on` interrupts it.
+std::shared_ptr<const Recording> with_own_edits(const Recording& replayed, std::size_t actions,
+                                                const OnProgress& go_on);
+
 /// The lab's own solution, as a student would click it. The same precondition holds.
 std::expected<Moves, std::string> solution_moves(const Lesson& lab);
 

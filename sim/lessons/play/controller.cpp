@@ -144,6 +144,26 @@ void LessonController::choose_settings(std::vector<std::string> sets) {
     });
 }
 
+void LessonController::repeat_attempt() {
+    if (player_.phase() != Phase::trying) return;
+    Moves moves = player_.stored_moves();
+    if (moves.actions.empty() || player_.challenge()->search)
+        return choose_settings(std::move(moves.settings));
+    cancel_work();
+    host_.start_work([this, prepared = player_.shared(), task = *player_.challenge(),
+                      stored = std::move(moves)](const LessonHost::Report& report) {
+        const auto go_on = [&](double) { return report(-1, {}); };
+        auto run =
+            replay(prepared->lesson, task, stored, go_on).transform([&](const Attempt& made) {
+                return with_own_edits(*made.run, stored.actions.size(), go_on);
+            });
+        return [this, sets = stored.settings, again = std::move(run)] {
+            if (!again) return host_.show_error({{{"en", again.error()}}});
+            show_changed(*again, sets);
+        };
+    });
+}
+
 void LessonController::show_changed(const LessonHost::Run& run,
                                     const std::vector<std::string>& sets) {
     // Its past is another one too, so it is shown from the start.

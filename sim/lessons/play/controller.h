@@ -60,6 +60,8 @@ public:
     // A challenge.
     /// Runs it again from the start, with these `PATH=VALUE`.
     void choose_settings(std::vector<std::string> sets);
+    /// Runs the stored attempt again, with its settings and its actions.
+    void repeat_attempt();
     /// False if it has none, if the student has tried, or if it was shown already.
     bool show_solution();
     bool may_claim_impossible() const;

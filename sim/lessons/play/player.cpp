@@ -285,6 +285,11 @@ void LessonPlayer::student_acted(std::shared_ptr<const Recording> branch, bool s
     stop_in_yours_ = until ? find_stop(*until, *yours_) : std::nullopt;
 }
 
+const Moves& LessonPlayer::stored_moves() const {
+    const Moves& own = records_.at(step_).moves;
+    return own.empty() && step_ < earlier_.size() ? earlier_[step_].moves : own;
+}
+
 void LessonPlayer::student_tried(const Attempt& attempt) {
     student_acted(attempt.run);
     judged_ = attempt.judged;

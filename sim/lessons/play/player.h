@@ -96,11 +96,11 @@ struct Screen {
     std::int32_t acts_max = 0;
     std::optional<Judged> judged;  ///< of the last try
     std::int32_t attempts = 0;
-    bool has_earlier_settings = false;  ///< none is changed now, but the last attempt did
-    bool being_judged = false;          ///< the last try plays to its end
-    bool may_say_impossible = false;    ///< "it cannot be done" may be said
-    std::string explored;               ///< what came of saying so
-    Runs debrief;                       ///< of a challenge that is over
+    bool may_repeat = false;          ///< nothing is changed now, but an earlier attempt is stored
+    bool being_judged = false;        ///< the last try plays to its end
+    bool may_say_impossible = false;  ///< "it cannot be done" may be said
+    std::string explored;             ///< what came of saying so
+    Runs debrief;                     ///< of a challenge that is over
     // A branch of the person's own, in a step that is no challenge.
     bool yours = false;
     bool stop_missing = false;  ///< what the lesson waits for does not happen in it
@@ -200,6 +200,8 @@ public:
 
     /// What was stored when the lesson was opened. It is shown, and the steps are asked again.
     void recall(std::vector<StepRecord> earlier) { earlier_ = std::move(earlier); }
+    /// Of the attempt at this step that is stored, also from another sitting.
+    const Moves& stored_moves() const;
     /// Whether the student would give up an answer that still counts by seeing the whole run.
     bool has_open_question() const;
     const std::vector<StepRecord>& records() const { return records_; }

@@ -256,8 +256,7 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
     screen.chosen = sets_;
     screen.acts_max = attempt->acts_max;
     screen.attempts = records_[step_].attempts;
-    screen.has_earlier_settings =
-        chosen_settings().empty() && !records_[step_].moves.settings.empty();
+    screen.may_repeat = sets_.empty() && yours_ == nullptr && !stored_moves().empty();
     screen.being_judged = on_its_way();
     screen.may_say_impossible = phase_ == Phase::trying && !screen.is_lab;
     if (judged_seen_ && (shown_ || !exploration_)) screen.judged = judged_;

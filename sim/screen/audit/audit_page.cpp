@@ -59,6 +59,9 @@ Block AuditPage::describe(std::optional<double> done, const Speech& say) const {
     Block& row = page.add(Kind::row, "auditTools");
     row.add(Kind::button, "auditAdd", say("Add files…"), {Verb::choose_files});
     row.add(Kind::button, "auditPaste", say("Paste another file"), {Verb::paste_file});
+    if (!removed_.empty())
+        row.add(Kind::button, "auditRestore", say("Restore {}", removed_.back().path),
+                {Verb::restore_file});
     row.add_choice("auditFaults", say("Faults"), {Verb::set_faults},
                    std::array{say("One broker fails"), say("All faults (slower)")},
                    has_all_faults_ ? 1 : 0);
@@ -87,18 +90,26 @@ bool AuditPage::perform(const Action& action, const Speech& say) {
         append({"server.properties", ""}, say);
         return true;
     }
-    if (action.verb == Verb::edit_file && is_file)
+    if (action.verb == Verb::edit_file && is_file) {
         file->bytes = action.value;
-    else if (action.verb == Verb::name_file && is_file)
+    } else if (action.verb == Verb::name_file && is_file) {
         file->path = action.value;
-    else if (action.verb == Verb::remove_file && is_file)
+    } else if (action.verb == Verb::remove_file && is_file) {
+        if (!is_blank(*file)) removed_.push_back(std::move(*file));
         files_.erase(file);
-    else if (action.verb == Verb::set_faults)
-        has_all_faults_ = action.number() != 0;
-    else if (action.verb == Verb::set_client && action.number() < client_libraries.size())
+    } else if (action.verb == Verb::restore_file && !removed_.empty()) {
+        const bool has_room = files_.size() < files_max;
+        append(removed_.back(), say);
+        if (has_room) removed_.pop_back();
+        return true;
+    } else if (action.verb == Verb::set_faults && has_all_faults_ != (action.number() != 0)) {
+        has_all_faults_ = !has_all_faults_;
+    } else if (action.verb == Verb::set_client && action.number() != client_ &&
+               action.number() < client_libraries.size()) {
         client_ = static_cast<std::size_t>(action.number());
-    else
+    } else {
         return action.verb == Verb::stop_search;
+    }
     outdate();
     return true;
 }

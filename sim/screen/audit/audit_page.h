@@ -48,6 +48,7 @@ private:
     void outdate() { outcome_ = std::unexpected(std::string()); }
 
     Files files_{{"producer.properties", ""}};
+    Files removed_;
     bool has_all_faults_ = false;
     std::size_t client_ = 0;
     Outcome outcome_ = std::unexpected(std::string());

@@ -60,7 +60,7 @@ bool LessonInput::perform(const Action& action, lesson::LessonController& contro
         case Verb::skip: moves = player.leave_challenge(); break;
         case Verb::start_over:
             if (!action.value.empty() && before == lesson::Phase::trying) {
-                controller.choose_settings(player.records()[player.step()].moves.settings);
+                controller.repeat_attempt();
                 return true;
             }
             player.return_to_lesson();

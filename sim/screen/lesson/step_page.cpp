@@ -154,8 +154,8 @@ private:
             row.add(Kind::button, "impossible", say_("It cannot be done"),
                     {Verb::claim_impossible});
         if (screen_.tries && screen_.phase == Phase::trying) {
-            if (screen_.has_earlier_settings)
-                row.add(Kind::button, "lastSettings", say_("Use my last settings"),
+            if (screen_.may_repeat)
+                row.add(Kind::button, "lastAttempt", say_("Repeat my last attempt"),
                         {Verb::start_over, "last"});
             else
                 row.add(Kind::button, "again", say_("Start over"), {Verb::start_over}).is_enabled =

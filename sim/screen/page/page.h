@@ -51,6 +51,7 @@ enum class Verb : std::uint8_t {
     edit_file,  ///< `target` is its position, as for the next two
     name_file,
     remove_file,
+    restore_file,  ///< the one that was removed last
     paste_file,
     choose_files,
     set_client,

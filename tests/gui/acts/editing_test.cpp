@@ -1,6 +1,7 @@
 // A scenario is edited next to its stage, and nothing that the user has done gets lost.
 
 #include "gui/editor/editing.h"
+#include "core/base/random.h"
 #include "gui/editor/scenario_editor.h"
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/top_bar.h"
@@ -145,6 +146,53 @@ TEST_F(EditedFile, quitting_keeps_the_actions_until_they_are_undone) {
         EXPECT_EQ(faults_in(later.workspace), expected);
         later.workspace.undo();
         later.window.close();
+    }
+}
+
+TEST_F(EditedFile, any_typing_actions_pages_and_restarts_keep_the_text_and_the_actions) {
+    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+        auto random = core::RandomStream::named(seed, "desktop editor");
+        const QString file = path() + u"-%1.yaml"_s.arg(seed);
+        ASSERT_TRUE(QFile::copy(path(), file));
+        std::optional<ScriptedWindow> user;
+        const auto restart = [&] {
+            if (user) user->window.close();
+            user.emplace().window.editing().setKeeps(true);
+            user->line(u"open "_s + file);
+            user->lines({"wait idle"});
+        };
+        restart();
+        QString valid = read();
+        QString typed = valid;
+        std::size_t actions = 0;
+        const auto type = [&](const QString& text) {
+            user->window.editing().setText(typed = text);
+            user->lines({"wait idle"});
+        };
+        for (int step = 1; step <= 12; ++step) {
+            const std::uint64_t what = random.below(7);
+            SCOPED_TRACE(testing::Message()
+                         << "seed " << seed << ", step " << step << ": " << what);
+            if (what == 0) type(valid += u"# note %1\n"_s.arg(step));
+            if (what == 1) type(valid + u"unfinished%1: ["_s.arg(step));
+            if (what == 2) {
+                user->line(u"seek %1ms"_s.arg(20 * ++actions));
+                user->lines({"menu node:shop send"});
+            }
+            if (what == 3 && user->workspace.branches().size() > 1) {
+                user->workspace.undo();
+                user->workspace.redo();
+            }
+            if (what == 4) {
+                user->lines({"open dup-lost-response"});
+                user->line(u"open "_s + file);
+                user->lines({"wait idle"});
+            }
+            if (what == 5) restart();
+            if (what == 6) user->lines({"click button:edit", "key Escape"});
+            ASSERT_EQ(user->window.editing().text().toStdString(), typed.toStdString());
+            ASSERT_EQ(faults_in(user->workspace), 2 + actions);
+        }
     }
 }
 

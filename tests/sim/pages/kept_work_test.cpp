@@ -180,6 +180,29 @@ TEST_F(KeptWork, an_audit_has_a_report_only_for_the_files_and_options_on_its_pag
     }
 }
 
+TEST_F(KeptWork, a_file_that_was_removed_from_an_audit_can_be_restored) {
+    const Json files{{{"name", "producer.properties"}, {"text", "acks=0"}}};
+    const Json removed =
+        call("audit", {{"files", files}, {"action", {{"do", "remove-file"}, {"target", "0"}}}});
+    EXPECT_EQ(removed["files"], Json::array());
+    const Json restored =
+        call("audit", {{"action", part_of(removed["page"], "auditRestore")["action"]}});
+    EXPECT_EQ(restored["files"], files);
+    EXPECT_EQ(part_of(restored["page"], "auditRestore"), Json::object());
+}
+
+TEST_F(KeptWork, undo_leads_back_from_another_variant_to_the_edits) {
+    open({{"text", text_of("var.yaml")}});
+    set("clients.shop.send.count=7");
+    call("variant", {{"value", "safe"}});
+    EXPECT_EQ(run()["variant"], "safe");
+    EXPECT_EQ(setting("clients.shop.send.count"), "7");
+    call("press", {{"entity", "button:undo"}});
+    EXPECT_EQ(run()["variant"], "");
+    call("press", {{"entity", "button:undo"}});
+    EXPECT_EQ(text(), text_of("var.yaml"));
+}
+
 TEST_F(KeptWork, a_setting_in_a_variant_changes_only_that_variant) {
     open({{"text", text_of("var.yaml")}, {"variant", "safe"}});
     set("clients.shop.producer.acks=0");
@@ -278,6 +301,32 @@ TEST_F(KeptWork, a_lesson_asks_before_it_reveals_an_answer_and_shows_the_one_tha
     EXPECT_THAT(part_of(frame()["state"]["lesson"]["page"], "lessonOutcome").dump(),
                 HasSubstr("and it was wrong"));
     EXPECT_THAT(part_of(call("course")["page"], "marks").dump(), HasSubstr("0 of 1 answers right"));
+}
+
+TEST_F(KeptWork, the_last_attempt_at_a_challenge_can_be_repeated_after_a_reload) {
+    const auto part = [&](const char* id) {
+        call("look", {{"language", "en"}});  // so that the frame has the page
+        return part_of(frame()["state"]["lesson"]["page"], id);
+    };
+    const auto moves = [&] {
+        const Json file = Json::parse(call("answers")["text"].get<std::string>());
+        return file["lessons"]["the-log"]["steps"].back();
+    };
+    open({{"lesson", "the-log"}, {"step", 1000}});
+    EXPECT_EQ(part("lastAttempt"), Json::object());
+    call("press", {{"entity", "button:crash"}});
+    call("press", {{"entity", "node:billing"}});
+    frame();
+    const Json first = moves();
+    ASSERT_EQ(first["actions"].size(), 1U) << first;
+    reload();
+    const Json action = part("lastAttempt")["action"];
+    call(action["do"], action);
+    EXPECT_EQ(part("lastAttempt"), Json::object());
+    EXPECT_EQ(frame()["isMoving"], true);
+    for (int second = 0; second < 40; ++second) frame(1);
+    EXPECT_THAT(frame().dump(), HasSubstr("billing crashed"));
+    EXPECT_EQ(moves()["actions"], first["actions"]);
 }
 
 TEST_F(KeptWork, a_problem_opens_where_the_score_has_its_number_and_names_records_as_cards_do) {
