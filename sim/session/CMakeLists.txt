@@ -1,6 +1,6 @@
 configure_file(checkout.cpp.in checkout.cpp @ONLY)
 brokerscope_library(sim/session
-    SOURCES action_time.cpp confirmed.cpp journal.cpp library.cpp portable_actions.cpp
+    SOURCES action_time.cpp confirmed.cpp journal.cpp library.cpp open_run.cpp portable_actions.cpp
             recording.cpp replay.cpp served_run.cpp
             session.cpp stored_ending.cpp stored_ledger.cpp stored_run.cpp version.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/checkout.cpp

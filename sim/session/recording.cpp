@@ -1,10 +1,12 @@
 #include "sim/session/recording.h"
 
+#include "sim/judge/view/records/batch_records.h"
 #include "sim/judge/view/records/program_account.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/write/writer.h"
 #include "sim/session/action_time.h"
 #include "sim/session/journal.h"
+#include "sim/session/open_run.h"
 #include "sim/session/portable_actions.h"
 #include "sim/session/replay.h"
 #include "sim/session/served_run.h"
@@ -108,6 +110,34 @@ Recording::Recording(StoredRun stored)
     read();
 }
 
+std::shared_ptr<Recording> Recording::begin(scenario::Scenario scenario) {
+    const std::shared_ptr<Recording> made(
+        new Recording(std::make_unique<OpenRun>(std::move(scenario))));
+    made->open_->run_until(core::Instant{});
+    return made;
+}
+
+Recording::Recording(std::unique_ptr<OpenRun> open)
+    : open_(std::move(open)), store_(&open_->store()) {
+    read();
+}
+
+void Recording::count() {
+    AccountSoFar so_far = open_->account();
+    records_ = std::move(so_far.records);
+    report_.account = std::move(so_far.entries);
+}
+
+core::Instant Recording::end() const { return open_ ? open_->run().now() : end_; }
+
+std::optional<RecordId> Recording::record_in(trace::Partition partition, const LogBatch& batch,
+                                             core::Offset offset) const {
+    if (!open_) return sim::record_in(*index_, partition, batch, offset);
+    if (batch.control) return std::nullopt;
+    return open_->records().record_at(partition, batch.base, batch.content,
+                                      static_cast<std::int32_t>(offset - batch.base));
+}
+
 void Recording::read() {
     TraceReader reader(*store_);
     index_ = std::make_unique<TraceIndex>(reader);
@@ -123,11 +153,13 @@ void Recording::read() {
 Recording::~Recording() = default;
 
 const scenario::Scenario& Recording::scenario() const {
+    if (open_) return open_->run().scenario();
     return session_ ? session_->scenario() : stored_->scenario;
 }
 
 const std::vector<scenario::Fault>& Recording::edits() const {
     static const std::vector<scenario::Fault> none;  // a trace file holds them among its faults
+    if (open_) return open_->added_faults();
     return session_ ? session_->edits() : none;
 }
 

@@ -5,11 +5,16 @@
 // recording, from the same scenario and a longer list of edits. What a trace file holds is looked
 // at as it is; only an act in it needs a new run, which may come out another way than the stored
 // one.
+//
+// An *open* recording is the exception: its owner lets it run on while it is looked at, in one
+// thread. It has events, records and harms, but no joins, no flights, and of a report only the
+// account.
 
 #include "sim/judge/account/record_list.h"
 #include "sim/judge/trace/causes/causal_graph.h"
 #include "sim/judge/trace/causes/trace_index.h"
 #include "sim/judge/trace/files/trace_file.h"
+#include "sim/judge/view/cluster_view.h"
 #include "sim/judge/view/flights.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/report/report_text.h"
@@ -23,6 +28,7 @@
 
 namespace brokerscope::sim {
 
+class OpenRun;
 class Session;
 struct ProgramAccount;
 struct StoredRun;
@@ -42,9 +48,18 @@ public:
                                                 scenario::Action action, scenario::End end = {},
                                                 const std::function<bool()>& go_on = {});
 
+    /// An open one, at time 0.
+    static std::shared_ptr<Recording> begin(scenario::Scenario scenario);
+
     ~Recording();
     Recording(const Recording&) = delete;
     Recording& operator=(const Recording&) = delete;
+
+    bool is_open() const { return open_ != nullptr; }
+    /// Pre: it is open.
+    OpenRun& open_run() { return *open_; }
+    /// Brings the records, the harms and the account of an open one up to its end.
+    void count();
 
     const scenario::Scenario& scenario() const;
     /// Acts of a person, stamped, in order.
@@ -63,6 +78,9 @@ public:
     const TraceStore& store() const { return *store_; }
     const trace::NameTable& names() const { return store_->names(); }
     const TraceIndex& index() const { return *index_; }
+    /// Nothing for a control record.
+    std::optional<RecordId> record_in(trace::Partition partition, const LogBatch& batch,
+                                      core::Offset offset) const;
     const CausalGraph& graph() const { return *graph_; }
     const Flights& flights() const { return flights_; }
     /// What happened to each record. Its rows refer to the account of `report`.
@@ -70,8 +88,8 @@ public:
     std::span<const Harm> harms() const { return records_.harms(); }
     const Report& report() const { return report_; }
     std::uint64_t hash() const { return report_.trace_hash; }
-    /// Of its last entry.
-    core::Instant end() const { return end_; }
+    /// Of its last entry, or how far an open one has run.
+    core::Instant end() const;
     /// The scenario with the edits among its faults, as a file; under a title of its own, if there
     /// is one. Pre: it was not served.
     std::string save(const scenario::Text& title = {}) const;
@@ -85,13 +103,16 @@ public:
 private:
     explicit Recording(std::unique_ptr<Session> ended);
     explicit Recording(StoredRun stored);
+    explicit Recording(std::unique_ptr<OpenRun> open);
     /// Everything that is read off the trace.
     void read();
     static std::shared_ptr<const Recording> finish(std::unique_ptr<Session> session,
                                                    const std::function<bool()>& go_on,
                                                    std::string notice = {});
 
-    std::unique_ptr<Session> session_;  // or:
+    // It has one of these three.
+    std::unique_ptr<Session> session_;
+    std::unique_ptr<OpenRun> open_;
     std::unique_ptr<StoredRun> stored_;
     std::unique_ptr<ProgramAccount> program_;
     std::string complaint_;

@@ -40,6 +40,12 @@ void TraceStore::seal() {
 TraceReader::TraceReader(const TraceStore& store, std::vector<trace::Event> tail)
     : store_(store), stored_(store.size()), tail_(std::move(tail)) {}
 
+void TraceReader::read_on() {
+    ASSERT(tail_.empty() && store_.size() >= stored_);
+    if (store_.size() > stored_ && events_.size() < TraceStore::chunk_events) loaded_ = SIZE_MAX;
+    stored_ = store_.size();
+}
+
 void TraceReader::load(std::size_t index) {
     const TraceChunk& chunk = store_.chunk(index);
     const std::size_t first = index * TraceStore::chunk_events;

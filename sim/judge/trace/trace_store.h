@@ -93,6 +93,8 @@ public:
 
     const trace::NameTable& names() const { return store_.names(); }
     std::size_t size() const { return stored_ + tail_.size(); }
+    /// Takes in what the store has gained since. Pre: there is no tail.
+    void read_on();
     /// The entry at a place; valid until the next call. Pre: `place` < `size()`.
     const trace::Event& at(std::size_t place);
 

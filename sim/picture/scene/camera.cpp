@@ -1,4 +1,5 @@
 #include "sim/picture/scene/camera.h"
+#include "sim/judge/view/records/batch_records.h"
 
 #include <algorithm>
 
@@ -38,7 +39,7 @@ Camera::Camera(const scenario::Scenario& scenario, const TraceStore& store, cons
       harms_(harms),
       reader_(store),
       timeline_(reader_),
-      history_(scenario, store, index),
+      history_(scenario, store, std::bind_front(record_in, std::cref(index))),
       pace_(ordinary_pace(scenario)) {}
 
 Moment Camera::at(core::Instant time) {

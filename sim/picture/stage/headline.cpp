@@ -197,9 +197,33 @@ void draw_document_headline(Pad& pad, Rect line, const Options& options, const S
     draw_zoom_path(pad, {path.x, path.y, path.width - width - 8, path.height}, options, topics);
 }
 
+/// The sandbox has its other tools and the layers among its own controls.
+void draw_live_headline(Pad& pad, Rect line, const Options& options, const Scores& scores) {
+    constexpr double tools_width = 540;
+    const bool is_stacked = line.height > first_line + path_line;
+    std::vector<Button> buttons;
+    for (const Tool tool : tools_of(options)) {
+        buttons.push_back(button_of(tool, options.tool, pad.language));
+        if (is_stacked) buttons.back().icon = Icon::none;
+    }
+    const TextStyle style = options.live->is_hint_urgent ? pad.bold(14) : pad.quiet();
+    if (is_stacked) {
+        const double top = stack_scoreboard(pad, {line.x, 8, line.width, 0}, scores);
+        pad.button_row({line.x, top, line.width, 40}, buttons);
+        pad.paragraph({line.x, top + 44, line.width, 0}, options.live->hint, style);
+        return;
+    }
+    const double taken = buttons.empty() ? line.width / 2 : tools_width;
+    draw_scoreboard(pad, {line.x + taken, 6, line.width - taken, scoreboard_height}, scores);
+    if (buttons.empty()) return;
+    pad.button_row({line.x, 8, taken, 34}, buttons);
+    pad.sketch.text({line.x, 45, taken, 20}, options.live->hint, style);
+}
+
 }  // namespace
 
 double headline_height(const Options& options, double width) {
+    if (options.live && width < one_block_width) return 188;
     if (!options.scores) return first_line;
     return first_line + path_line + (width < one_block_width ? scoreboard_height + 4 : 0);
 }
@@ -213,6 +237,8 @@ std::vector<Tool> tools_of(const Options& options) {
 
 void draw_headline(Pad& pad, Rect line, const Options& options, const HarmCounts& harm,
                    const std::vector<std::string>& topics) {
+    if (options.live && options.scores)
+        return draw_live_headline(pad, line, options, *options.scores);
     if (options.scores)
         return draw_document_headline(pad, line, options, *options.scores, harm, topics);
     constexpr double counts_width = 290;

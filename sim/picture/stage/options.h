@@ -7,6 +7,7 @@
 #include "sim/scenario/scenario.h"
 
 #include <initializer_list>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -18,6 +19,8 @@ struct ProgramAccount;
 }
 
 namespace brokerscope::sim::stage {
+
+struct Live;
 
 /// In the order of `scenario::layer_words`. Those from `quorum` to `locks` each take the place of
 /// the logs.
@@ -91,6 +94,7 @@ struct Options {
     std::optional<Scores> scores = {};
     /// Of the recording that is drawn. It is shown in place of the cluster.
     const ProgramAccount* program = nullptr;
+    std::shared_ptr<const Live> live = {};  ///< only in the sandbox
     bool may_swap = false;  ///< a consumer's code has a button that swaps its work and its commit
 
     std::string zoomed_topic() const { return zoom.substr(0, zoom.rfind('/')); }

@@ -1,14 +1,16 @@
 #pragma once
-// One moment of a run, as the stage reads it. A recording and the sandbox each implement it: they
-// differ in what they know of the run and in how they label records, but not in how it is drawn.
+// One moment of a run, as the stage reads it. Things have the names that the scenario, the lessons
+// and the explanations use.
 
 #include "sim/judge/view/history/history.h"
 #include "sim/judge/view/records/harm.h"
 #include "sim/language/speech.h"
 #include "sim/picture/scene/barriers.h"
 #include "sim/picture/scene/disk/disk_signs.h"
+#include "sim/picture/scene/record_label.h"
 #include "sim/picture/stage/options.h"
 
+#include <map>
 #include <set>
 
 namespace brokerscope::sim::stage {
@@ -57,42 +59,55 @@ struct Emphasis {
     bool may_swap = false;     ///< as in `Options`
 };
 
+/// What the sandbox knows beyond its recording, whose scenario also has the clients that are gone.
+struct Live {
+    Cast cast;
+    Emphasis emphasis;
+    bool is_about_harm = false;  ///< of `emphasis.records`; only the cards that show it get a ring
+    core::Duration between_brokers;
+    bool reduces_motion = false;
+    std::string hint;  ///< the line below the tools
+    bool is_hint_urgent = false;
+    double room_above = 0;  ///< stays free below that line, unless the picture is upright
+    std::map<std::string, std::string, std::less<>> roles = {};  ///< what each node does
+};
+
 class Source {
 public:
-    Source(const scenario::Scenario& of, const ClusterView& state, const History& past,
-           std::string_view tongue)
-        : scenario(of), view(state), history(past), language(tongue) {}
-    virtual ~Source() = default;
+    /// Its arguments outlive it.
+    Source(const scene::Moment& moment, const scene::Look& look, const Options& options);
     Source(const Source&) = delete;
     Source& operator=(const Source&) = delete;
 
-    virtual std::optional<RecordId> record_in(trace::Partition partition, const LogBatch& batch,
-                                              core::Offset offset) const = 0;
+    std::optional<RecordId> record_in(trace::Partition partition, const LogBatch& batch,
+                                      core::Offset offset) const;
     /// The record from which a consumer made this one.
-    virtual std::optional<RecordId> input_of(RecordId /*record*/) const { return std::nullopt; }
-    virtual bool is_tombstone(RecordId /*record*/) const { return false; }
-    /// Whether the scoreboard counts a send that has ended with an error as failed.
-    virtual bool counts_as_failed(RecordId /*record*/) const { return true; }
-    virtual bool is_isolated(std::string_view node) const = 0;
+    std::optional<RecordId> input_of(RecordId record) const {
+        return moment_.index.source_of(record);
+    }
+    bool is_tombstone(RecordId record) const { return moment_.index.is_tombstone(record); }
+    bool is_isolated(std::string_view id) const { return barriers_.is_isolated(id); }
     /// The part of its way that a message has behind it at `when`; negative: it is not drawn.
-    virtual double progress(const MessageView& message, core::Instant when) const = 0;
+    double progress(const MessageView& message, core::Instant when) const;
 
     /// For its card, and for a screen reader.
-    virtual std::string label(RecordId record) const = 0;
-    virtual std::string record_name(RecordId record, std::string_view node) const = 0;
+    std::string label(RecordId record) const;
+    std::string record_name(RecordId record, std::string_view holder) const;
     /// `crashed`, `isolated`; empty if nothing is wrong with the node.
-    virtual std::string condition(std::string_view node) const = 0;
-    virtual std::string description(std::string_view node) const = 0;
+    std::string condition(std::string_view id) const;
+    std::string description(std::string_view id) const;
 
     /// The entity of a card. `place` is unique among the cards of its record.
-    virtual std::string card_entity(RecordId /*record*/, const std::string& usual,
-                                    const std::string& /*place*/) const {
-        return usual;
-    }
+    std::string card_entity(RecordId record, const std::string& usual,
+                            const std::string& place) const;
     /// What zooms in on a partition; empty: nothing does.
-    virtual std::string zoom_entity(trace::Partition partition) const = 0;
-    virtual bool is_ringed(RecordId /*record*/, bool /*is_harmed*/) const { return false; }
-    virtual bool is_target(std::string_view /*node*/) const { return false; }
+    std::string zoom_entity(trace::Partition partition) const;
+    bool is_ringed(RecordId record, bool is_harmed) const;
+    bool is_target(std::string_view id) const {
+        return options_.tool && options_.targets.contains(id);
+    }
+    /// Whatever the zoom is.
+    const std::vector<std::string>& all_topics() const { return all_topics_; }
 
     trace::EventId now() const { return view.last_event(); }
     bool shows(Layer layer) const { return layers.has(layer); }
@@ -126,6 +141,7 @@ public:
     core::Duration linger;           ///< how long a dropped message stays in the picture
     std::vector<const Harm*> harms;  ///< that hold now, in the order in which they happened
     std::set<RecordId> dropped;      ///< by their applications, so far
+    std::set<RecordId> undelivered;  ///< those, and the ones whose sends have failed for good
     std::span<const scenario::Fault> edits;
     const scene::Barriers* barriers = nullptr;
     const scene::DiskSigns* disks = nullptr;
@@ -136,7 +152,24 @@ public:
     /// links, messages and replicas are no entities.
     bool is_live = false;
     std::size_t places = 0;  ///< the longest log of a comparison, so that both runs share a scale
+
+private:
+    void cast_nodes(const scene::Look& look);
+    void cast_topics();
+    void emphasize(const scene::Look& look, const Options& options);
+
+    const scene::Moment& moment_;
+    scene::RecordLabels labels_;
+    scene::Barriers barriers_;
+    scene::DiskSigns disks_;
+    const Options& options_;
+    std::set<RecordId> focus_;
+    std::vector<std::string> all_topics_;
 };
+
+/// A topic's min.insync.replicas, at most its replication factor. Nothing if the scenario does not
+/// say, or if real clients or a change to the brokers may have set it.
+std::optional<int> min_in_sync_at(const scene::Moment& moment, const std::string& name);
 
 /// The batch with this offset; null if the replica has none.
 const LogBatch* batch_at(const ReplicaView& replica, core::Offset offset);

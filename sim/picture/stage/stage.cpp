@@ -7,7 +7,6 @@
 #include "sim/picture/stage/close_ups/close_ups.h"
 #include "sim/picture/stage/headline.h"
 #include "sim/picture/stage/rebalance.h"
-#include "sim/picture/stage/recorded_source.h"
 #include "sim/picture/stage/tested_program.h"
 #include "sim/scenario/transactions.h"
 
@@ -54,6 +53,53 @@ void draw_rings(Pad& pad, const scene::Look& look) {
     pad.sketch.end();
 }
 
+constexpr double send_height = 38;
+
+void draw_send_buttons(Pad& pad, const Board& board) {
+    for (const Box& box : board.producers) {
+        if (box.foot == 0) continue;
+        const Rect place{box.rect.x + 8, box.rect.bottom() - send_height, box.rect.width - 16, 32};
+        const std::string name = pad.say("Send a record");
+        if (const std::string condition = pad.source.condition(box.node); !condition.empty())
+            pad.centered_badge(place.centre(), 140, {condition});
+        else if (!pad.source.emphasis.tool)
+            pad.button(place, {.id = "send:" + box.node,
+                               .text = place.width > 104 ? name : pad.say("Send"),
+                               .name = name});
+    }
+}
+
+/// Cards keep their size while the cluster changes, so a crowded board turns to bars instead.
+void draw_live(Pad& pad, Size size, const Options& options) {
+    const bool is_upright = size.height == 0;
+    const Reserved reserved{.in_producer = send_height, .above_clients = 30};
+    Board board = fill_board(pad, reserved);
+    const double side = is_upright ? 12 : 24;
+    const double headline = headline_height(options, size.width);
+    const double top = headline + (is_upright ? 0 : options.live->room_above);
+    const Rect area{side, top, size.width - 2 * side,
+                    is_upright ? least_size(pad, board, true).height + 16 : size.height - top};
+    pad.list.size = {size.width, area.bottom()};
+    if (!draw_close_up(pad, area)) {
+        if (is_upright)
+            lay_out_upright(pad, board, area);
+        else
+            lay_out(pad, board, area, reserved);
+        draw_board(pad, board);
+        draw_send_buttons(pad, board);
+        if (pad.source.emphasis.zoom)
+            pad.button(is_upright ? Rect{area.right() - 110, board.logs.bottom(), 110, 29}
+                                  : Rect{board.labels.x, board.labels.y - 34, 110, 30},
+                       {"zoom-out", pad.say("All partitions")});
+    }
+    draw_headline(pad, {side, 0, area.width, headline}, options, {}, {});
+    if (!options.is_menu_open) return;
+    // On a phone, the button that opens it is below the board.
+    const double end =
+        draw_layer_menu(pad, is_upright ? Rect{side, area.bottom() + 8, area.width, 0} : area);
+    if (is_upright) pad.list.size.height = end;
+}
+
 }  // namespace
 
 Layers layers_for(const scenario::Scenario& scenario) {
@@ -97,9 +143,13 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     ASSERT(moment.history != nullptr, "the stage needs a moment with a history");
     if (options.program != nullptr)
         return draw_tested_program(*options.program, moment.time, look, options.has_controls);
-    const RecordedSource source(moment, look, options);
+    const Source source(moment, look, options);
     scene::DrawList list{.ground = look.theme.ground};
     Pad pad(list, look.theme, source);
+    if (source.is_live) {
+        draw_live(pad, look.size, options);
+        return list;
+    }
     const bool is_close_up = has_close_up(source);
     Board board = is_close_up ? Board{} : fill_board(pad);
 

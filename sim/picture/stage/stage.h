@@ -1,6 +1,6 @@
 #pragma once
-// The stage for a moment of a recording: a lesson's step, a replay or a served cluster. The sandbox
-// draws the same board (board.h) inside its own controls.
+// The stage for a moment of a recording: a lesson's step, a replay, a served cluster or the
+// sandbox.
 
 #include "sim/picture/scene/moment.h"
 #include "sim/picture/stage/options.h"
@@ -14,6 +14,7 @@ Layers layers_for(const scenario::Scenario& scenario);
 std::size_t places_for_all(const scene::Moment& moment);
 
 /// A small picture is scaled down, so that it leaves nothing out.
+/// That of the sandbox is never scaled. With a height of 0, it is upright and as tall as it needs.
 /// Entities: `node:…`, `partition:…`, `replica:…`, `record:…`, `group:…`, `effect:…`, `link:a~b`,
 /// `message:N`, `mark:…`, and the buttons that `Options::press` takes.
 scene::DrawList draw(const scene::Moment& moment, const scene::Look& look,

@@ -45,13 +45,20 @@ bool is_open_ended(const scenario::Scenario& story) {
 }
 
 RunMarks::RunMarks(const Recording& recording, std::string_view language)
-    : is_open_ended_(is_open_ended(recording.scenario())) {
+    : language_(language),
+      place_(TraceReader(recording.store()).lower_bound(core::Instant{})),
+      is_open_ended_(is_open_ended(recording.scenario())) {
+    read_on(recording);
+}
+
+void RunMarks::read_on(const Recording& recording) {
+    const std::string_view language = language_;
     TraceReader reader(recording.store());
     bool is_audited = false;
     std::string_view by_role;  // the action of `last_fault`
     std::size_t last_fault = 0;
-    for (std::size_t place = reader.lower_bound(core::Instant{}); place < reader.size(); ++place) {
-        const trace::Event& event = reader.at(place);
+    for (; place_ < reader.size(); ++place_) {
+        const trace::Event& event = reader.at(place_);
         if (const auto kind = scene::mark_of(event, recording.names()))
             entries_.push_back(timeline_mark(event, *kind, recording, language));
         if (const auto* start = std::get_if<trace::GroupRebalancing>(&event.payload))
@@ -77,6 +84,7 @@ RunMarks::RunMarks(const Recording& recording, std::string_view language)
         if (is_activity(event)) last_activity_ = event.time;
     }
     // A thousand records that are lost together need one mark.
+    harms_.clear();
     std::map<std::pair<Harm::Kind, Check>, core::Instant> marked;
     for (const Harm& harm : recording.harms()) {
         // Its alarm or its retry has a mark.
@@ -84,11 +92,11 @@ RunMarks::RunMarks(const Recording& recording, std::string_view language)
         const auto [last, is_first] = marked.try_emplace({harm.kind, harm.check}, harm.time);
         if (!is_first && (harm.time - last->second).ns <= harm.time.ns / 500) continue;
         last->second = harm.time;
-        entries_.push_back(harm.is_on_a_card()
-                               ? scene::harm_mark(harm)
-                               : scene::TimelineMark{harm.since, harm.time,
-                                                     scene::MarkKind::violation,
-                                                     scene::harm_name(harm, language)});
+        harms_.push_back(harm.is_on_a_card()
+                             ? scene::harm_mark(harm)
+                             : scene::TimelineMark{harm.since, harm.time,
+                                                   scene::MarkKind::violation,
+                                                   scene::harm_name(harm, language)});
     }
 }
 
@@ -110,13 +118,14 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
     const auto is_past = [&](trace::EventId event) {
         return now != trace::no_event && event <= now;
     };
-    for (const scene::TimelineMark& mark : entries_) {
-        const bool is_planned =
-            mark.kind == scene::MarkKind::fault || mark.kind == scene::MarkKind::change;
-        if ((future == Future::shown && mark.time <= state.horizon) || mark.time < seen ||
-            is_past(mark.event) || (future == Future::faults && is_planned))
-            state.marks.push_back(mark);
-    }
+    for (const auto* marks : {&entries_, &harms_})
+        for (const scene::TimelineMark& mark : *marks) {
+            const bool is_planned =
+                mark.kind == scene::MarkKind::fault || mark.kind == scene::MarkKind::change;
+            if ((future == Future::shown && mark.time <= state.horizon) || mark.time < seen ||
+                is_past(mark.event) || (future == Future::faults && is_planned))
+                state.marks.push_back(mark);
+        }
     return state;
 }
 

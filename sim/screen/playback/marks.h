@@ -16,14 +16,19 @@ enum class Future : std::uint8_t {
 class RunMarks {
 public:
     RunMarks(const Recording& recording, std::string_view language);
+    /// Adds what that recording has gained since, if it is open.
+    void read_on(const Recording& recording);
 
     /// `playhead` is on that recording. An earlier one has played it up to `seen`.
     scene::TimelineState timeline(const Playhead& playhead, Future future,
                                   core::Instant seen = {}) const;
 
 private:
+    std::string language_;
     std::vector<scene::TimelineMark> entries_;
-    core::Instant end_;  // before the audit
+    std::vector<scene::TimelineMark> harms_;
+    std::size_t place_ = 0;  // the next to read
+    core::Instant end_;      // before the audit
     core::Instant last_activity_;
     bool is_open_ended_;
 };

@@ -39,14 +39,15 @@ Playhead::Playhead(std::shared_ptr<const Recording> recording)
       reader_(recording_->store()),
       timeline_reader_(recording_->store()),
       timeline_(timeline_reader_),
-      history_(recording_->scenario(), recording_->store(), recording_->index()),
+      history_(recording_->scenario(), recording_->store(),
+               std::bind_front(&Recording::record_in, recording_.get())),
       hop_(usual_hop(recording_->scenario().cluster.network)) {
     first_place_ = reader_.lower_bound(start_);
     while (first_place_ < reader_.size() &&
            std::holds_alternative<trace::RunPhase>(reader_.at(first_place_).payload))
         ++first_place_;
     place_limit_ = reader_.size();
-    find_visible();
+    if (!recording_->is_open()) find_visible();
     put(first_place_, start_);
 }
 
@@ -82,6 +83,7 @@ void Playhead::add_activity(const trace::Event& event) {
 }
 
 core::Instant Playhead::time_limit() const {
+    if (recording_->is_open()) return core::Instant::never();
     return std::max(start_, horizon_ ? horizon_->time : recording_->end());
 }
 
@@ -119,7 +121,8 @@ const trace::Event* Playhead::last_visible() {
 scene::Moment Playhead::moment() {
     const core::Duration pace = virtually(1);
     const core::Instant from = time_ - 2 * pace;
-    if (lately_place_ != place_ || lately_from_ != from) {
+    // An open recording has all the idle traffic, and its pictures need none of this.
+    if (!recording_->is_open() && (lately_place_ != place_ || lately_from_ != from)) {
         lately_.clear();
         lately_place_ = place_;
         lately_from_ = from;
@@ -212,8 +215,7 @@ bool Playhead::step_back() {
 
 bool Playhead::seek(core::Instant time) {
     const core::Instant to = std::clamp(time, start_, time_limit());
-    const std::size_t place = reader_.lower_bound(to + core::nanoseconds(1));
-    return jump(std::min(place, place_limit_), to);
+    return jump(place_after(to), to);
 }
 
 bool Playhead::seek(trace::EventId event) {

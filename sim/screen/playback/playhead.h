@@ -6,6 +6,8 @@
 // `advance(real seconds)`; the host calls it for every frame while `is_moving()`.
 // A still is a function of position and speed only, however the cursor got there. So is a frame of
 // a run that plays (sim/picture/scene/motion.h).
+//
+// On an open recording, it has no end. A subclass lets the run go on as far as the cursor needs.
 
 #include "sim/judge/view/history/history_writer.h"
 #include "sim/judge/view/view_timeline.h"
@@ -62,6 +64,7 @@ public:
     std::size_t first_place() const { return first_place_; }
     /// The cluster here; valid until the cursor moves.
     const ClusterView& view() const { return timeline_.view(); }
+    const History& history() { return history_.up_to(event_); }
     /// What pictures are a function of; valid until the cursor moves.
     scene::Moment moment();
     /// The last events up to the cursor that have a place in the picture of space and time.
@@ -128,7 +131,7 @@ public:
     /// Passing quiet time, or routine traffic faster than it can be followed.
     bool skipping() const { return pace() == StoryClock::Pace::skipping; }
     /// Near a landmark, a fault, or the first notable event of its kind in this run.
-    bool in_slow_motion() const { return pace() == StoryClock::Pace::slow; }
+    bool in_slow_motion() const;
     /// Virtual seconds that pass in a second on the screen, as things are now.
     double rate() const;
     /// The virtual length of a hop.
@@ -147,6 +150,9 @@ public:
     /// Like `seek`, for the second run of a comparison: it moves whenever `leader` does.
     void follow(const Playhead& leader, const Position& position);
 
+    /// Plays like `earlier`, and continues its motion: that was on another run with the same past.
+    void take_over(Playhead& earlier);
+
     // What may be seen. Nothing behind the horizon is ever applied.
     void set_horizon(const Position& horizon);
     void clear_horizon();
@@ -158,8 +164,14 @@ protected:
     virtual void on_speed_changed() {}
     /// The stop of `play_to`.
     virtual void on_reached_stop() {}
+    /// The cursor is about to go there in an open recording.
+    virtual void on_reaching(core::Instant /*time*/) {}
+    /// Like `seek`, but it goes on playing, and what is on its way stays so.
+    void move_to(core::Instant time) { put(place_after(time), time); }
 
 private:
+    static constexpr int slow_motion = 6;
+
     void put(std::size_t place, core::Instant time);
     bool jump(std::size_t place, core::Instant time);
     core::Instant time_limit() const;
@@ -174,6 +186,8 @@ private:
     std::size_t place_after(core::Instant time);
     void take_beats(core::Instant until, double seconds);
     void take_beat();
+    void play_open(double seconds);
+    int slowdown();
 
     std::shared_ptr<const Recording> recording_;
     TraceReader reader_;
@@ -203,6 +217,7 @@ private:
     bool express_ = false;
     bool is_real_time_ = false;
     bool reduced_motion_ = false;
+    int slowdown_ = 1;  // in an open recording; it changes only on a beat
     scene::Motion motion_;
     Painter painter_;
     std::optional<std::vector<scene::LoadPoint>> load_;

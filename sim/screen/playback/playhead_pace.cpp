@@ -127,13 +127,24 @@ void Playhead::play_to(const Position& stop, double pace) {
     play();
 }
 
+bool Playhead::in_slow_motion() const {
+    return pace() == StoryClock::Pace::slow || (playing_ && slowdown_ == slow_motion);
+}
+
 std::size_t Playhead::place_after(core::Instant time) {
+    if (recording_->is_open()) {
+        on_reaching(time);
+        reader_.read_on();
+        timeline_reader_.read_on();
+        place_limit_ = reader_.size();
+    }
     return std::min(reader_.lower_bound(time + core::Duration{1}), place_limit_);
 }
 
 void Playhead::advance(double seconds) {
     if (seconds <= 0) return;
     if (!playing_) return motion_.rest(seconds, [this] { return painter_(moment()); });
+    if (recording_->is_open()) return play_open(seconds);
     const Position before = position();
     const StoryClock::Pace pace_before = pace();
     if (!story_clock_ && !to_stop_) plan_story();

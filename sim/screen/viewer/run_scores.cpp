@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 namespace brokerscope::sim {
 
@@ -77,18 +78,17 @@ RunScores::RunScores(const RecordList& records, const Account& account, trace::E
         course.lost = std::min(course.lost, harm.since);
         course.sent = std::min(course.sent, harm.since);
     }
-    for (const auto& [client, all] : courses) {
-        std::vector<Score>& terms = last_terms_[client];
-        for (const RecordCourse& course : all) {
+    for (const auto& [client, all] : courses)
+        for (RecordId record{client, trace::RecordNumber{0}}; const RecordCourse& course : all) {
             std::array events{course.sent, course.done, course.lost};
             std::ranges::sort(events);
-            Score& now = terms.emplace_back(Score::sent);
+            Score now = Score::sent;
             for (const trace::EventId event : events)
                 if (const Score next = course.at(event);
                     event >= course.sent && event != trace::no_event && next != now)
-                    moves_.push_back({event, std::exchange(now, next), next});
+                    moves_.push_back({event, std::exchange(now, next), next, record});
+            ++record.number.value;
         }
-    }
     std::ranges::stable_sort(moves_, {}, &Move::event);
     Scores scores{.has_readers = std::ranges::any_of(account, [](const AccountEntry& entry) {
                       return entry.work != AccountEntry::Work::written;
@@ -116,13 +116,23 @@ Scores RunScores::at(trace::EventId event) const {
     return scores;
 }
 
-std::optional<Score> RunScores::last_term_of(RecordId record) const {
-    const auto terms = last_terms_.find(record.client);
-    const auto number = static_cast<std::size_t>(record.number.value);
-    if (terms == last_terms_.end() || number >= terms->second.size() ||
-        terms->second[number] == Score::sent)
-        return std::nullopt;
-    return terms->second[number];
+std::optional<Score> RunScores::term_of(RecordId record, trace::EventId event) const {
+    for (const Move& move : moves_ | std::views::reverse)
+        if (move.event <= event && move.record == record) return move.to;
+    return std::nullopt;
+}
+
+std::vector<RecordId> RunScores::records_in(Score score, trace::EventId event) const {
+    std::vector<RecordId> records;
+    std::map<RecordId, Score> terms;
+    for (const Move& move : moves_) {
+        if (move.event > event) break;
+        if (move.from == Score::sent) records.push_back(move.record);
+        terms[move.record] = move.to;
+    }
+    if (score != Score::sent)
+        std::erase_if(records, [&](RecordId record) { return terms[record] != score; });
+    return records;
 }
 
 }  // namespace brokerscope::sim

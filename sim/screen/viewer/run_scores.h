@@ -4,7 +4,6 @@
 #include "sim/judge/view/records/scores.h"
 #include "sim/session/recording.h"
 
-#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -22,14 +21,18 @@ public:
               const std::set<std::string>& ignored_readers = {});
 
     Scores at(trace::EventId event) const;
-    /// The term of `Score::sent` that counts it in the end; nothing if it was never sent.
-    std::optional<Score> last_term_of(RecordId record) const;
+    /// The term of `Score::sent` that counts it after `event`; nothing if it had not been sent.
+    std::optional<Score> term_of(RecordId record, trace::EventId event) const;
+    /// Those that `Score::sent` or one of its terms counts then, in the order in which they were
+    /// sent.
+    std::vector<RecordId> records_in(Score score, trace::EventId event) const;
 
 private:
     /// A record moves to another term. One that is sent now comes from `Score::sent`.
     struct Move {
         trace::EventId event;
         Score from, to;
+        RecordId record;
     };
 
     static void apply(const Move& move, Scores& scores);
@@ -37,7 +40,6 @@ private:
     std::span<const Harm> harms_;
     std::vector<Move> moves_;          // in the order of their events
     std::vector<Scores> checkpoints_;  // before every `checkpoint_moves` of them
-    std::map<trace::Name, std::vector<Score>> last_terms_;  // by client and number
 };
 
 }  // namespace brokerscope::sim

@@ -124,7 +124,7 @@ Aim Viewer::aim(const Playhead& run) const {
 bool Viewer::press_control(Playhead& run, std::string_view entity) {
     if (!choices_.press(entity)) return false;
     // A run skips its idle time, so the moment would be gone before the target is clicked.
-    if (is_aiming()) run.pause();
+    if (is_aiming() && !run.recording().is_open()) run.pause();
     return true;
 }
 

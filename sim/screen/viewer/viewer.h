@@ -52,6 +52,7 @@ public:
     /// Real clients are being served, so their run takes actions.
     void set_live(bool is_live) { is_live_ = is_live; }
     Aim aim(const Playhead& run) const;
+    void put_down_tool() { choices_.put_down_tool(); }
     bool is_aiming() const { return staging().tool.has_value(); }
 
     struct Pane {
@@ -60,6 +61,8 @@ public:
         const DiskView* disk = nullptr;  ///< at `disk_place`; null: it is not known yet
         bool has_controls = false;
         bool is_animated = false;  ///< else it is the still, even while the run plays
+        /// Completes the options for a run that goes on.
+        std::function<void(stage::Options&)> stage_live = {};
     };
     scene::DrawList draw(View view, const Pane& pane, scene::Look look);
 

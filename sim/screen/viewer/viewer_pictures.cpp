@@ -42,7 +42,10 @@ scene::DrawList Viewer::draw_stage(const Pane& pane, const scene::Look& look) {
         options.scores = scores_of(pane.run).at(pane.run.view().last_event());
         options.zoom_hides_clients = true;
     }
-    options = aim(pane.run).with_targets(std::move(options));
+    if (pane.stage_live)
+        pane.stage_live(options);
+    else
+        options = aim(pane.run).with_targets(std::move(options));
     if (!pane.is_animated) return stage::draw(pane.run.moment(), look, options);
     const std::uint64_t setup = core::hash64(options.zoom);
     // Themes live as long as the program, but the language is a view of the host's text.

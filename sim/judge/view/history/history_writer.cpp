@@ -61,27 +61,12 @@ void HistoryWriter::note_control(const trace::Event& event) {
     }
 }
 
-void HistoryWriter::forget_messages(core::Instant before, const ClusterView& view) {
-    std::erase_if(history_.lost, [&](const auto& one) { return one.time < before; });
-    std::erase_if(requests_, [&](const auto& one) { return one.second.first < before; });
-    std::erase_if(history_.cargo, [&](const auto& one) {
-        return view.message(one.first) == nullptr &&
-               std::ranges::none_of(history_.lost, [&](const History::LostMessage& lost) {
-                   return lost.message.message.message == one.first;
-               });
-    });
-}
-
 StoredHistory::StoredHistory(const scenario::Scenario& scenario, const TraceStore& store,
-                             const TraceIndex& index)
-    : reader_(store),
-      view_(store.names()),
-      writer_(scenario,
-              [&index](trace::Partition partition, const LogBatch& batch, core::Offset at) {
-                  return record_in(index, partition, batch, at);
-              }) {}
+                             HistoryWriter::RecordFinder find)
+    : reader_(store), view_(store.names()), writer_(scenario, std::move(find)) {}
 
 const History& StoredHistory::up_to(trace::EventId event) {
+    reader_.read_on();
     for (; event != trace::no_event && place_ < reader_.size(); ++place_) {
         const trace::Event& next = reader_.at(place_);
         if (next.id > event) break;

@@ -24,10 +24,9 @@ public:
 
     /// Pre: `view` has everything before `event`, but not the event itself.
     void apply(const trace::Event& event, const ClusterView& view);
-    /// For a run that never goes back, and must not grow with every message.
-    void forget_messages(core::Instant before, const ClusterView& view);
 
     const History& history() const { return history_; }
+    const RecordFinder& finder() const { return find_; }
 
 private:
     friend class SendFold;
@@ -61,11 +60,12 @@ private:
 /// The history of a stored trace. It reads only as far as somebody has looked.
 class StoredHistory {
 public:
-    /// All three outlive it.
+    /// `scenario` and `store` outlive it. The store may still grow.
     StoredHistory(const scenario::Scenario& scenario, const TraceStore& store,
-                  const TraceIndex& index);
+                  HistoryWriter::RecordFinder find);
 
     const History& up_to(trace::EventId event);
+    const HistoryWriter::RecordFinder& finder() const { return writer_.finder(); }
 
 private:
     TraceReader reader_;

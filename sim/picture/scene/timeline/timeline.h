@@ -50,6 +50,8 @@ TimelineMark harm_mark(const Harm& harm);
 std::optional<TimelineMark> rebalance_mark(const trace::GroupRebalancing& start, core::Instant time,
                                            std::string_view language);
 
+/// Whether an action is an operator's work, and no fault.
+bool is_on_purpose(std::string_view action);
 /// What an event of the trace is on a timeline; nothing for most.
 std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTable& names);
 std::string_view word_of(MarkKind kind, std::string_view language);

@@ -9,17 +9,19 @@
 
 namespace brokerscope::sim::scene {
 
-std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTable& names) {
+bool is_on_purpose(std::string_view action) {
     constexpr std::array<std::string_view, 13> on_purpose{
         "create-topic",  "add-partitions", "scale",   "send",       "start",
         "reset-offsets", "shutdown",       "heal",    "disk.flush", "set-quota",
         "clock.forward", "set-config",     "reassign"};
+    return std::ranges::contains(on_purpose, action);
+}
+
+std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTable& names) {
     if (event.time.ns < 0) return std::nullopt;
     const trace::Payload& fact = event.payload;
     if (const auto* fired = std::get_if<trace::FaultFired>(&fact))
-        return std::ranges::find(on_purpose, names.text(fired->action)) == on_purpose.end()
-                   ? MarkKind::fault
-                   : MarkKind::change;
+        return is_on_purpose(names.text(fired->action)) ? MarkKind::change : MarkKind::fault;
     if (const auto* elected = std::get_if<trace::LeaderElected>(&fact))
         return elected->first ? std::nullopt : std::optional(MarkKind::election);
     if (const auto* cut = std::get_if<trace::LogTruncated>(&fact))

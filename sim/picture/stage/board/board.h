@@ -34,11 +34,9 @@ struct Column {
     const NodeView* state = nullptr;
 };
 
-/// Room that the host keeps for its own controls.
+/// Room that stays free for controls.
 struct Reserved {
-    double in_producer = 0;       ///< at the foot of each
-    double beside_producers = 0;  ///< below them, or on their right if the board is upright
-    double before_controllers = 0;
+    double in_producer = 0;  ///< at the foot of each
     double above_clients = 0;
 };
 
@@ -108,7 +106,7 @@ Board fill_board(const Pad& pad, const Reserved& reserved = {});
 /// The size below which something that matters would be left out, without `above_clients`.
 Size least_size(const Pad& pad, const Board& board, bool is_upright, const Reserved& reserved = {});
 void lay_out(const Pad& pad, Board& board, Rect area, const Reserved& reserved = {});
-void lay_out_upright(const Pad& pad, Board& board, Rect area, const Reserved& reserved = {});
+void lay_out_upright(const Pad& pad, Board& board, Rect area);
 void draw_board(Pad& pad, Board& board);
 
 /// Chooses the size of the cards, and the records that are in view.

@@ -220,16 +220,13 @@ void lay_out(const Pad& pad, Board& board, Rect area, const Reserved& reserved) 
         pad, board,
         {left, area.y + lane_of(board), right - left, area.height - lane_of(board) - foot_height},
         labels);
-    const double foot = reserved.before_controllers > 0
-                            ? board.labels.x + 8 + reserved.before_controllers
-                        : board.form == Form::topic && board.is_narrow ? board.labels.x
-                                                                       : board.logs.x;
+    const double foot =
+        board.form == Form::topic && board.is_narrow ? board.labels.x : board.logs.x;
     board.foot = {foot, bottom + 6, board.logs.right() - foot, 25};
 
     const double middle = board.logs.centre().y;
     const double top = area.y + reserved.above_clients;
-    arrange(pad, board.producers,
-            {area.x, top, producers, area.bottom() - top - reserved.beside_producers}, middle,
+    arrange(pad, board.producers, {area.x, top, producers, area.bottom() - top}, middle,
             pad.source.is_live ? std::clamp(board.logs.height, 240.0, 360.0) : 0);
     const double raised = Board::header - header_of(board);
     board.groups = {area.right() - consumers, board.logs.y - raised, consumers,
@@ -237,13 +234,12 @@ void lay_out(const Pad& pad, Board& board, Rect area, const Reserved& reserved) 
     arrange(pad, board.consumers, {board.groups.x, top, consumers, area.bottom() - top}, middle);
 }
 
-void lay_out_upright(const Pad& pad, Board& board, Rect area, const Reserved& reserved) {
+void lay_out_upright(const Pad& pad, Board& board, Rect area) {
     board.area = area;
     board.is_upright = board.is_narrow = true;
     const double above = upright_producers_height(pad, board);
-    const double pitch =
-        std::min((area.width + 6 - reserved.beside_producers) / count_of(board.producers),
-                 pad.source.is_live ? 206 : area.width + 6);
+    const double pitch = std::min((area.width + 6) / count_of(board.producers),
+                                  pad.source.is_live ? 206 : area.width + 6);
     for (double x = area.x; Box & box : board.producers) {
         std::vector<Box> alone{box};
         arrange(pad, alone, {x, area.y, std::max(pitch - 6, 1.0), above}, area.y + above);
@@ -265,8 +261,7 @@ void lay_out_upright(const Pad& pad, Board& board, Rect area, const Reserved& re
         board.groups = {area.x + 20, board.groups.y, area.width - 20,
                         area.bottom() - foot_height - board.groups.y};
     arrange(pad, board.consumers, board.groups, board.groups.y);
-    board.foot = {area.x + reserved.before_controllers, area.bottom() - 26,
-                  area.width - reserved.before_controllers, 25};
+    board.foot = {area.x, area.bottom() - 26, area.width, 25};
 }
 
 }  // namespace brokerscope::sim::stage

@@ -174,7 +174,7 @@ private:
                              Translatable title, Translatable word, std::optional<HarmSign> sign) {
             auto [records, error] = records_that(steps);
             std::erase_if(records, [&](RecordId one) {
-                return !source_.counts_as_failed(one) ||
+                return (source_.is_live && !source_.undelivered.contains(one)) ||
                        is_dropped == !source_.dropped.contains(one);
             });
             if (records.empty()) return;

@@ -34,11 +34,12 @@ std::optional<Breakage> reproduce(const Setup& setup, const scenario::Scenario& 
         script.found.push_back(to_yaml(fault));
     }
     Playthrough run(Deployment(script).scenario_text(time_max));
-    run.run_until(watch_end);
+    run.go_to(watch_end);
     const auto fits = [&](const Harm& one) { return one.is_loss() || !as_loss; };
-    if (std::ranges::none_of(run.account().harms(), fits) || run.firings().empty())
+    if (std::ranges::none_of(run.account().harms(), fits) || run.view().faults().empty())
         return std::nullopt;
-    return Breakage{std::move(script), run.firings().front().time};
+    return Breakage{std::move(script),
+                    std::ranges::min(run.view().faults(), {}, &FaultView::since).since};
 }
 
 }  // namespace

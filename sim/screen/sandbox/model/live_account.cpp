@@ -7,30 +7,40 @@
 
 namespace brokerscope::sim::sandbox {
 
-LiveAccount::LiveAccount(AccountSoFar so_far, trace::EventId last, std::int64_t acked,
-                         const std::set<std::string>& removed_groups)
-    : so_far_(std::move(so_far)),
-      terms_(so_far_.records, so_far_.entries, last, removed_groups),
-      scores_(terms_.at(last)) {
-    scores_[Score::acked] = acked;
-    std::ranges::copy_if(so_far_.records.harms(), std::back_inserter(harms_), &Harm::is_on_a_card);
+LiveAccount::LiveAccount(const Recording& recording, const RunScores& terms,
+                         const ClusterView& view)
+    : recording_(recording),
+      terms_(terms),
+      view_(view),
+      event_(view.last_event()),
+      scores_(terms.at(event_)) {
+    for (const ProducerView& producer : view.producers()) scores_[Score::acked] += producer.acked;
+    std::ranges::copy_if(recording.harms(), std::back_inserter(harms_), [&](const Harm& harm) {
+        return harm.is_on_a_card() && harm.holds_at(event_);
+    });
 }
 
 LiveAccount::Record LiveAccount::record(RecordId id) const {
-    const bool is_lost = std::ranges::any_of(
-        harms_, [&](const Harm& one) { return one.record == id && one.kind == Harm::Kind::lost; });
     Record record;
-    so_far_.records.select({}, [&](const RecordRow& row) {
+    recording_.records().select({.moment = event_}, [&](const RecordRow& row) {
         if (row.record != id) return;
-        record.topic = so_far_.entries[row.entry].topic;
+        record.topic = recording_.report().account[row.entry].topic;
         record.partition = row.partition;
-        // Any other row has the offset of a write that the next leader lacked.
-        if (!is_lost && (is_delivered(row.end) || row.end == RecordEnd::unprocessed ||
-                         class_of(row.end) == RecordClass::skipped))
-            record.offset = row.offset;
         record.is_processed |= is_delivered(row.end);
         record.is_forgotten |= row.end == RecordEnd::forgotten;
     });
+    // Its row has the offset where it ends up, which can be another one than at the cursor.
+    const trace::Name* topic = view_.names().find(record.topic);
+    const ReplicaView* leader =
+        topic != nullptr ? view_.log_of({*topic, record.partition}) : nullptr;
+    for (std::size_t place = 0; leader != nullptr && place < leader->log.size(); ++place) {
+        const LogBatch& batch = leader->log[place];
+        for (core::Offset at = batch.base; at < batch.base + batch.count; at = at + 1)
+            if (recording_.record_in(leader->partition, batch, at) == id) {
+                record.offset = at;
+                return record;
+            }
+    }
     return record;
 }
 

@@ -1,10 +1,8 @@
 #pragma once
-// The account of a sandbox at its present moment, in the form that its screen asks for.
+// The account of a sandbox at its cursor, in the form that its screen asks for.
 
-#include "sim/run/account_so_far.h"
 #include "sim/screen/viewer/run_scores.h"
 
-#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -22,22 +20,23 @@ public:
         bool is_forgotten = false;    ///< its producer crashed before the send had a result
     };
 
-    /// `so_far` has dated harms, and is from after event `last`. Nobody waits for `removed_groups`.
-    LiveAccount(AccountSoFar so_far, trace::EventId last, std::int64_t acked,
-                const std::set<std::string>& removed_groups);
-    LiveAccount(const LiveAccount&) = delete;
-    LiveAccount& operator=(const LiveAccount&) = delete;
+    /// Its arguments outlive it. `view` is the cluster at the cursor.
+    LiveAccount(const Recording& recording, const RunScores& terms, const ClusterView& view);
 
+    trace::EventId event() const { return event_; }
     const Scores& scores() const { return scores_; }
     /// Those that a card shows, in the order in which they happened.
     std::span<const Harm> harms() const { return harms_; }
     /// The term of `Score::sent` that counts it; nothing if it has not been sent.
-    std::optional<Score> term_of(RecordId record) const { return terms_.last_term_of(record); }
+    std::optional<Score> term_of(RecordId record) const { return terms_.term_of(record, event_); }
+    std::vector<RecordId> records_in(Score term) const { return terms_.records_in(term, event_); }
     Record record(RecordId id) const;
 
 private:
-    AccountSoFar so_far_;
-    RunScores terms_;
+    const Recording& recording_;
+    const RunScores& terms_;
+    const ClusterView& view_;
+    trace::EventId event_;
     Scores scores_;
     std::vector<Harm> harms_;
 };

@@ -1,6 +1,7 @@
 #include "sim/screen/sandbox/model/sandbox.h"
 
 #include "sim/screen/sandbox/model/assignment.h"
+#include "sim/screen/sandbox/model/script_json.h"
 
 #include <algorithm>
 
@@ -9,11 +10,18 @@ namespace brokerscope::sim::sandbox {
 namespace {
 
 constexpr std::size_t undo_max = 100;
+constexpr std::size_t trace_bytes_max = std::size_t{256} << 20;
 /// What a replay does in one frame.
 constexpr std::uint64_t events_per_slice = 20'000;
 
-std::unique_ptr<Playthrough> play(const Script& script) {
-    return std::make_unique<Playthrough>(Deployment(script).scenario_text(time_max));
+std::shared_ptr<Playthrough> play(const Script& script) {
+    return std::make_shared<Playthrough>(Deployment(script).scenario_text(time_max));
+}
+
+/// Two scripts have the same run before `time` if this is equal.
+std::string past_of(Script script, core::Instant time) {
+    std::erase_if(script.steps, [&](const Step& step) { return step.time >= time; });
+    return script_text(script);
 }
 
 }  // namespace
@@ -21,43 +29,55 @@ std::unique_ptr<Playthrough> play(const Script& script) {
 Sandbox::Sandbox(Script script)
     : state_{std::move(script), opening, opening},
       deployment_(state_.script, opening),
-      run_(play(state_.script)) {
-    run_->run_until(opening);
+      run_(play(state_.script)),
+      played_(state_.script) {
+    run_->go_to(opening);
+    run_->play();
 }
 
 void Sandbox::replay() {
     replay_ = play(state_.script);
+    // Where the past is the same, the old run shows the change until the new one has caught up.
+    const core::Instant before = std::max(state_.now - core::nanoseconds(1), core::Instant{});
+    if (past_of(played_, state_.now) == past_of(state_.script, state_.now)) {
+        if (state_.now < run_->time()) run_->come_to_rest();
+        if (run_->go_to(before, events_per_slice))
+            deployment_ = Deployment(state_.script, state_.now);
+    }
     continue_replay();
 }
 
 void Sandbox::continue_replay() {
-    if (!replay_->run_until(state_.now, events_per_slice)) return;
-    run_ = std::move(replay_);
+    if (!replay_->go_to(state_.now, events_per_slice)) return;
+    if (replay_ != run_) replay_->take_over(*run_);
+    run_ = std::exchange(replay_, nullptr);
+    played_ = state_.script;
     deployment_ = Deployment(state_.script, state_.now);
 }
 
 double Sandbox::progress() const {
     if (!replay_ || state_.now.ns <= 0) return 1;
-    return std::max(static_cast<double>(replay_->now().ns) / static_cast<double>(state_.now.ns),
-                    0.0);
+    return static_cast<double>(replay_->recording().end().ns) / static_cast<double>(state_.now.ns);
 }
 
-void Sandbox::advance(core::Duration time) {
+void Sandbox::advance(double seconds) {
     if (replay_) return continue_replay();
-    const core::Instant before = state_.now;
-    state_.now = std::min(before + time, time_max);
+    run_->let_account_lag(run_->playing());
+    if (is_full()) run_->pause();
+    run_->advance(seconds);
+    if (run_->time() > time_max) run_->go_to(time_max);
+    const core::Instant before = std::exchange(state_.now, run_->time());
     state_.live = std::max(state_.live, state_.now);
-    run_->run_until(state_.now);
     for (const Step& step : state_.script.steps)
         if (before < step.time && step.time <= state_.now) deployment_.apply(step);
 }
 
 void Sandbox::seek(core::Instant time) {
-    time = std::clamp(time, core::Instant{}, state_.live);
-    if (!replay_ && time >= state_.now && time - state_.now <= core::seconds(10))
-        return advance(time - state_.now);
-    state_.now = time;
-    replay();
+    state_.now = std::clamp(time, core::Instant{}, time_max);
+    state_.live = std::max(state_.live, state_.now);
+    run_->come_to_rest();
+    if (!replay_) replay_ = run_;
+    continue_replay();
 }
 
 /// A change to a topic fails in Kafka until the topic exists and enough brokers are active.
@@ -101,9 +121,15 @@ std::optional<Refusal> Sandbox::refusal_by_cluster(const Command& command) const
     return resize.of == Resize::Of::topics ? refusal_of_topic(resize.topic, 0) : std::nullopt;
 }
 
+bool Sandbox::is_full() const {
+    const Recording& recording = run_->recording();
+    return state_.now + core::seconds(10) > time_max ||
+           (state_.now >= recording.end() && recording.store().bytes() > trace_bytes_max);
+}
+
 std::optional<Refusal> Sandbox::refusal(const Command& command) const {
     if (replay_) return Refusal::catching_up;
-    if (state_.now + core::seconds(10) > time_max) return Refusal::script_is_full;
+    if (is_full()) return Refusal::script_is_full;
     if (const auto refused = deployment_.refusal(command)) return refused;
     return refusal_by_cluster(command);
 }
@@ -157,13 +183,14 @@ std::optional<Refusal> Sandbox::perform(const Command& command) {
                             }) > 0;
     state_.script.steps.push_back(step);
     state_.now = state_.live = step.time;
-    if (had_future || next.revision() != deployment_.revision() ||
+    if (had_future || run_->recording().end() >= step.time ||
+        next.revision() != deployment_.revision() ||
         next.faults().size() != deployment_.faults().size() + 1) {
         replay();
         return std::nullopt;
     }
-    run_->run_until(step.time - core::nanoseconds(1));
-    run_->add_fault(next.faults().back());
+    run_->add_fault(step.time, next.faults().back());
+    played_ = state_.script;
     deployment_ = std::move(next);
     return std::nullopt;
 }

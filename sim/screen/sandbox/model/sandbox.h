@@ -2,8 +2,8 @@
 // A live cluster that a user changes and breaks while it runs: a script, a cursor in its run, and
 // the earlier scripts for undo.
 //
-// A fault is added to the running cluster. Anything else (a new node, a jump back, undo) runs the
-// scenario again up to the cursor, in slices, so that a long replay never blocks the caller.
+// The run goes on with the cursor, and takes faults at its end. Any other change needs a new run up
+// to the cursor. That is made in slices, so that a long one never blocks the caller.
 
 #include "sim/screen/sandbox/model/deployment.h"
 #include "sim/screen/sandbox/model/playthrough.h"
@@ -32,20 +32,21 @@ public:
     /// As of the cursor.
     const Deployment& deployment() const { return deployment_; }
     /// While it is catching up, the run from before.
-    const Playthrough& run() const { return *run_; }
+    Playthrough& run() const { return *run_; }
+    const std::shared_ptr<Playthrough>& shared_run() const { return run_; }
     /// Of that run. Valid until it continues.
     const LiveAccount& account() const { return run_->account(deployment_.removed_groups()); }
-    /// See `Playthrough::let_account_lag`.
-    void let_account_lag(bool may_lag) { run_->let_account_lag(may_lag); }
 
-    /// Lets virtual time pass, or continues a replay. Call it for every frame.
-    void advance(core::Duration time);
+    /// Plays for so much time of the screen, or continues a replay. Call it for every frame.
+    void advance(double seconds);
     bool is_catching_up() const { return replay_ != nullptr; }
     /// From 0 to 1.
     double progress() const;
-    /// Between time 0 and `live()`. The steps after it stay, until a command replaces them.
+    /// The steps after it stay, until a command replaces them.
     void seek(core::Instant time);
 
+    /// The cursor is at the end of a run that has reached its limit of time or memory.
+    bool is_full() const;
     std::optional<Refusal> refusal(const Command& command) const;
     /// Carries it out within the next millisecond, unless it is refused.
     std::optional<Refusal> perform(const Command& command);
@@ -82,8 +83,9 @@ private:
 
     State state_;
     Deployment deployment_;
-    std::unique_ptr<Playthrough> run_;
-    std::unique_ptr<Playthrough> replay_;
+    std::shared_ptr<Playthrough> run_;
+    Script played_;                        // by `run_`
+    std::shared_ptr<Playthrough> replay_;  // on its way to the cursor; it can be `run_` itself
     std::deque<State> undo_;
     std::deque<State> redo_;
 };

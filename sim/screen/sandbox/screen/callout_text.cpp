@@ -107,7 +107,7 @@ std::optional<Callout> about_shown(const Pad& pad, const ShownRecord& shown) {
 }
 
 Callout about_node(const Pad& pad, const std::string& node) {
-    const std::string condition = pad.condition(node);
+    const std::string condition = pad.source.condition(node);
     Callout callout{pad.say("{}: {}", node, condition.empty() ? pad.say("running") : condition),
                     pad.role(node, pad.topic)};
     offer_restart(pad, node, callout);

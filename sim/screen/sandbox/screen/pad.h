@@ -1,62 +1,48 @@
 #pragma once
-// What every part of the sandbox's screen draws with, and the parts themselves.
+// What the sandbox's own controls draw with, and those controls.
 
 #include "sim/picture/stage/marks.h"
 #include "sim/picture/stage/scoreboard.h"
+#include "sim/picture/stage/source.h"
 #include "sim/screen/sandbox/screen/frame.h"
-#include "sim/screen/sandbox/screen/live_source.h"
+#include "sim/screen/sandbox/screen/staging.h"
+#include "sim/screen/sandbox/screen/words.h"
 
-#include <cstdint>
-#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace brokerscope::sim::sandbox {
 
 struct Pad : Words, stage::Marks {
+    /// `choices` are those of the viewer.
     Pad(scene::DrawList& into, const scene::Theme& look, std::string_view tongue,
-        const Sandbox& model, const ViewState& shown);
+        const Sandbox& model, const ViewState& shown, const stage::Options& choices);
 
     using Words::say;
 
     /// Null: none is shown.
     const Harm* shown_harm() const { return sandbox::shown_harm(state, sandbox); }
+    /// As on its card.
+    std::string label(RecordId record) const;
 
-    const LiveSource source;
+    const stage::Options staging;
+    const scene::Moment moment;
+    const stage::Source source;
     const Sandbox& sandbox;
     const Playthrough& run;
     const ViewState& state;
-    const Topic& topic;             ///< the one on the board
+    const Topic& topic;             ///< the one on the stage
     const std::optional<int> zoom;  ///< if the topic still has that partition
     const LiveAccount& account;
-    bool has_bars = false;  ///< set by the board, if it has no room for records
+    bool has_bars = false;  ///< the stage has no room for records
 };
 
-/// Returns where they end.
-double draw_tools(Pad& pad, Rect area);
-void draw_board(Pad& pad, Rect area);
 void draw_callout(Pad& pad, Rect area);
-
 void draw_settings(Pad& pad, Rect area);
-
-// The same parts for a phone. Each starts at the top of `area`, and returns where it ends.
-double stack_tools(Pad& pad, Rect area);
-double stack_board(Pad& pad, Rect area);
-
+/// The same for a phone. Each of these two starts at the top of `area`, and returns where it ends.
 double stack_settings(Pad& pad, Rect area);
-double stack_layer_menu(Pad& pad, Rect area);
-
-/// The timeline runs from time 0 to here. It grows in steps, so that its marks stand still.
-core::Instant timeline_end(const Sandbox& sandbox);
-
-inline constexpr int slow_motion = 6;
-/// How many times slower than its speed the clock runs now.
-int slowdown_of(const Sandbox& sandbox, const ViewState& state);
-
-stage::Transport transport_of(const Pad& pad);
-/// Nothing for what an operator does.
-std::optional<scene::TimelineMark> mark_of(const Firing& firing, std::string_view language);
+/// Tabs, if there are several.
+double draw_topics(Pad& pad, Rect area);
 
 }  // namespace brokerscope::sim::sandbox

@@ -1,5 +1,5 @@
-// The faults and the settings. The first screen has the few that a newcomer needs, and a button for
-// the rest. See pad.h.
+// The settings and the further faults. The first screen has the few that a newcomer needs, and a
+// button for the rest. See pad.h.
 
 #include "sim/picture/scene/drawing/text_metrics.h"
 #include "sim/screen/sandbox/screen/controls.h"
@@ -54,23 +54,29 @@ std::vector<Setting> further_settings(const Pad& pad) {
     return all;
 }
 
-std::vector<Button> first_tools(const Pad& pad, bool with_icons) {
-    std::vector<Button> buttons;
-    for (const Tool tool : stage::first_tools) {
-        buttons.push_back(button_of(tool, pad.state.tool, pad.language));
-        if (!with_icons) buttons.back().icon = Icon::none;
-    }
-    return buttons;
+std::vector<Setting> counts(const Pad& pad) {
+    const Deployment& deployment = pad.sandbox.deployment();
+    return {{"topics", pad.say("Topics"), static_cast<int>(deployment.topics().size())},
+            {"producers", pad.say("Producers"), static_cast<int>(pad.topic.producers.size())},
+            {"groups", pad.say("Groups"), static_cast<int>(pad.topic.groups.size())},
+            {"controllers", pad.say("Controllers"), deployment.controllers()}};
+}
+
+std::vector<Button> record_buttons(const Pad& pad) {
+    const ViewState& state = pad.state;
+    return {
+        {"key", state.key.empty() ? pad.say("No key…") : pad.say("Key: {}…", state.key)},
+        {"value", state.value.empty() ? pad.say("Value…") : pad.say("Value: {}…", state.value)}};
 }
 
 std::vector<Button> further_tools(const Pad& pad) {
-    std::vector<Button> buttons{button_of(Tool::pause, pad.state.tool, pad.language),
-                                button_of(Tool::drop_request, pad.state.tool, pad.language)};
-    buttons.push_back(button_of(Tool::other, pad.state.tool, pad.language));
+    std::vector<Button> buttons{button_of(Tool::pause, pad.staging.tool, pad.language),
+                                button_of(Tool::drop_request, pad.staging.tool, pad.language)};
+    buttons.push_back(button_of(Tool::other, pad.staging.tool, pad.language));
     buttons.back().text = pad.say("Other");
     for (Button& button : buttons) button.icon = Icon::none;
     buttons.push_back({"layers", pad.say("Layers"), Icon::none,
-                       pad.state.stage.is_menu_open ? Button::Look::chosen : Button::Look::plain});
+                       pad.staging.is_menu_open ? Button::Look::chosen : Button::Look::plain});
     return buttons;
 }
 
@@ -80,24 +86,19 @@ std::vector<Button> main_buttons(const Pad& pad) {
             {"break", pad.say("Break it for me"), Icon::none, Button::Look::dark}};
 }
 
-scene::TextStyle hint_style(const Pad& pad) {
-    return std::holds_alternative<Refusal>(pad.state.notice) ? pad.bold(14) : pad.quiet();
-}
-
 }  // namespace
 
-double draw_tools(Pad& pad, Rect area) {
-    constexpr double width = 540;
-    pad.button_row({area.x, area.y + 2, width, 34}, first_tools(pad, true));
-    pad.sketch.text({area.x, area.y + 39, width, 20}, pad.hint(pad.state), hint_style(pad));
-    return area.x + width;
-}
-
-double stack_tools(Pad& pad, Rect area) {
-    pad.button_row({area.x, area.y, area.width, 40}, first_tools(pad, false));
-    const double top = area.y + 44;
-    return std::max(top + 40, pad.paragraph({area.x, top, area.width, 0}, pad.hint(pad.state),
-                                            hint_style(pad)));
+double draw_topics(Pad& pad, Rect area) {
+    const std::vector<Topic>& topics = pad.sandbox.deployment().topics();
+    if (topics.size() == 1) return area.y;
+    std::vector<Button> tabs;
+    for (const Topic& topic : topics)
+        tabs.push_back({.id = fmt::format("topic:{}", tabs.size()),
+                        .text = topic.name,
+                        .look = &topic == &pad.topic ? Button::Look::chosen : Button::Look::flat});
+    area.width = std::min(area.width, 110 * static_cast<double>(tabs.size()));
+    pad.button_row({area.x, area.y + 4, area.width, 32}, tabs);
+    return area.y + 36;
 }
 
 /// The further settings open above the first ones, which keep their places.
@@ -112,11 +113,12 @@ void draw_settings(Pad& pad, Rect area) {
     pad.button_row({row.right(), row.y + 21, buttons, control_height}, main_buttons(pad));
     if (!pad.state.shows_all_controls) return;
     row.y -= settings_row_height;
-    const bool has_own_row = area.height > 3 * settings_row_height;
+    draw_settings_row(pad, row, further_settings(pad));
+    pad.sketch.text({row.right(), row.y, buttons, 20}, pad.say("Send a record"), pad.quiet());
+    pad.button_row({row.right(), row.y + 21, buttons, control_height}, record_buttons(pad));
+    row.y -= settings_row_height;
     row.width -= tools - buttons;
-    draw_settings_row(pad, {row.x, row.y, row.width + (has_own_row ? tools : -acked), row.height},
-                      further_settings(pad));
-    if (has_own_row) row.y -= settings_row_height;
+    draw_settings_row(pad, {row.x, row.y, row.width - acked, row.height}, counts(pad));
     draw_score(pad, {row.right() - acked, row.y, acked - 20, 56}, pad.account.scores(),
                Score::acked);
     pad.sketch.text({row.right(), row.y, tools, 20}, pad.say("More faults"), pad.quiet());
@@ -129,6 +131,9 @@ double stack_settings(Pad& pad, Rect area) {
     area.y += 50;
     if (!pad.state.shows_all_controls) return area.y;
     area.y = wrap_settings(pad, area, further_settings(pad));
+    area.y = wrap_settings(pad, area, counts(pad));
+    pad.button_row({area.x, area.y, area.width, 40}, record_buttons(pad));
+    area.y += 50;
     pad.button_row({area.x, area.y, area.width, 40}, further_tools(pad));
     draw_score(pad, {area.x, area.y + 50, 104, 40}, pad.account.scores(), Score::acked);
     return area.y + 100;

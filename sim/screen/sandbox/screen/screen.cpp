@@ -1,7 +1,6 @@
 #include "sim/screen/sandbox/screen/screen.h"
 
 #include "sim/screen/sandbox/screen/controls.h"
-#include "sim/screen/sandbox/screen/pad.h"
 
 #include <algorithm>
 #include <charconv>
@@ -23,19 +22,22 @@ std::size_t number_in(std::string_view id) {
 
 Screen::Screen(Script script) : sandbox_(std::move(script)), known_until_(sandbox_.now()) {}
 
+void Screen::set_preferences(Preferences preferences) {
+    if (preferences.reduces_motion != state_.preferences.reduces_motion)
+        sandbox_.run().set_reduced_motion(preferences.reduces_motion);
+    state_.preferences = preferences;
+}
+
 bool Screen::advance(double seconds) {
-    sandbox_.let_account_lag(state_.is_playing);
-    if (!state_.is_playing && !sandbox_.is_catching_up()) {
-        const bool was_moving = motion_.has_begun();
-        motion_.rest(seconds, [this] { return painter_(*this); });
-        return was_moving;
-    }
-    notice_age_ += seconds;
+    Playthrough& run = sandbox_.run();
+    const bool was_moving = run.is_moving() || sandbox_.is_catching_up();
+    if (run.playing()) notice_age_ += seconds;
     if (notice_age_ > notice_seconds) state_.notice = {};
-    play(seconds);
+    run.set_real_time(state_.is_real_time || !state_.preferences.follows_story);
+    sandbox_.advance(seconds);
     notice_harm();
     follow_baseline();
-    return true;
+    return was_moving;
 }
 
 void Screen::seek(core::Instant time) {
@@ -51,15 +53,12 @@ void Screen::perform(const Command& command) {
     const std::size_t topics = deployment.topics().size();
     const std::size_t groups = deployment.topics()[shown_topic(deployment, state_)].groups.size();
     state_.settings_before = deployment.topics()[shown_topic(deployment, state_)].settings;
-    const bool is_animated = animated_ == sandbox_.now();
     if (const auto refused = sandbox_.perform(command)) {
         state_.notice = *refused;
         return;
     }
-    // A command takes a millisecond, which is no jump.
-    if (is_animated) animated_ = sandbox_.now();
     state_.notice = command;
-    state_.tool.reset();
+    viewer_.put_down_tool();
     if (std::holds_alternative<Retrial>(state_.subject) ||
         std::holds_alternative<ShownNode>(state_.subject) || state_.shows_whole_answer())
         state_.subject = {};
@@ -79,9 +78,9 @@ bool Screen::change_view(std::string_view id) {
     if (id == "more") {
         state_.shows_all_controls = !state_.shows_all_controls;
     } else if (id.starts_with("watermarks:")) {
-        state_.stage.set(stage::Layer::watermarks, id.ends_with(":on"));
-    } else if (id == "zoom-out" ||
-               (id == "cancel" && !state_.tool && state_.subject.index() == 0)) {
+        viewer_.press_control(sandbox_.run(), id.ends_with(":on") ? "button:show:watermarks"
+                                                                  : "button:hide:watermarks");
+    } else if (id == "zoom-out" || (id == "cancel" && state_.subject.index() == 0)) {
         state_.zoom.reset();
     } else if (id == "zoom-in") {
         state_.zoom = 0;
@@ -100,26 +99,22 @@ bool Screen::change_view(std::string_view id) {
 
 void Screen::move_in_time(std::string_view id) {
     constexpr core::Duration step = core::milliseconds(100);
+    Playthrough& run = sandbox_.run();
     if (id == "play") {
-        state_.is_playing = !state_.is_playing;
-    } else if (id == "rewind" || id == "back") {
-        state_.is_playing = false;
-        seek(sandbox_.now() - (id == "back" ? step : core::seconds(5)));
-    } else if (id == "forward") {
-        state_.is_playing = false;
-        sandbox_.advance(step);
-        notice_harm();
+        run.toggle();
+    } else if (id == "rewind" || id == "back" || id == "forward") {
+        run.pause();
+        seek(id == "forward" ? sandbox_.now() + step
+                             : sandbox_.now() - (id == "back" ? step : core::seconds(5)));
     } else if (id == "start") {
         seek({});
     } else if (id == "live") {
         seek(sandbox_.live());
-    } else if (id == "speed") {
-        state_.speed = (state_.speed + 1) % speeds.size();
+    } else if (id == "speed" || id == "slower" || id == "faster") {
+        press_transport(run, {}, "button:" + std::string(id), 0);
     } else if (id == "real-time") {
         state_.is_real_time = !state_.is_real_time;
-    } else if (id == "slower" || id == "faster") {
-        state_.speed =
-            std::clamp<std::size_t>(state_.speed + (id == "faster" ? 2 : 0), 1, speeds.size()) - 1;
+        run.set_real_time(state_.is_real_time);
     } else if (id == "undo") {
         sandbox_.undo();
         forget_subject();
@@ -144,7 +139,7 @@ Request Screen::press_button(std::string_view id) {
     if (id == "value") return Request::ask_for_value;
     if (const auto* shown = std::get_if<ShownNode>(&state_.subject);
         shown != nullptr && id == "actions") {
-        state_.tool = Tool::other;
+        viewer_.press_control(sandbox_.run(), "button:other");
         return press_node(std::string(shown->node));
     }
     if (id == "trace") return focus() ? Request::list_problems : Request::none;
@@ -154,11 +149,7 @@ Request Screen::press_button(std::string_view id) {
         return is_searching ? Request::none : Request::search;
     }
     if (press_answer(id) || change_view(id)) return Request::none;
-    if (const auto tool = stage::tool_named(id); tool) {
-        state_.tool = state_.tool == tool ? std::nullopt : tool;
-    } else if (id == "cancel" && state_.tool) {
-        state_.tool.reset();
-    } else if (id == "cancel" || id == "dismiss") {
+    if (id == "cancel" || id == "dismiss") {
         state_.subject = {};
     } else if (const auto command = command_of(id, sandbox_.deployment(), state_)) {
         perform(*command);
@@ -169,33 +160,35 @@ Request Screen::press_button(std::string_view id) {
 }
 
 Request Screen::press_node(const std::string& node) {
-    if (const Tool tool = state_.tool.value_or(Tool::other); tool != Tool::other) {
-        perform(command_of(tool, node));
+    if (const Tool aimed = tool().value_or(Tool::other); aimed != Tool::other) {
+        perform(command_of(aimed, node));
         return Request::none;
     }
     // A menu names what is there now, such as an offset, so the clock waits for the choice.
-    const bool has_menu = std::exchange(state_.tool, std::nullopt).has_value();
-    state_.subject =
-        ShownNode{.node = node, .resumes = has_menu && std::exchange(state_.is_playing, false)};
+    const bool has_menu = tool().has_value();
+    viewer_.put_down_tool();
+    state_.subject = ShownNode{.node = node, .resumes = has_menu && sandbox_.run().playing()};
+    if (has_menu) sandbox_.run().pause();
     return has_menu ? Request::choose : Request::none;
 }
 
 Request Screen::press(std::string_view entity, double across) {
-    sandbox_.let_account_lag(false);
+    sandbox_.run().let_account_lag(false);
     const bool was_waiting = state_.is_waiting();
     const std::string_view rest = entity.substr(entity.find(':') + 1);
     state_.notice = {};
     notice_age_ = 0;
     Request request = Request::none;
-    const bool had_menu = state_.stage.is_menu_open;
-    if ((entity != "button:zoom-out" && state_.stage.press(entity)) ||
-        (had_menu && entity == "button:cancel"))
+    // The zoom follows the topic, which can be replaced, so the viewer does not keep it.
+    if (entity != "button:zoom-out" && viewer_.press_control(sandbox_.run(), entity))
         return request;
     if (entity.starts_with("button:")) {
         request = press_button(rest);
     } else if (entity == "time") {
-        const auto end = static_cast<double>(timeline_end(sandbox_).ns);
-        seek(core::Instant{static_cast<std::int64_t>(end * std::clamp(across, 0.0, 1.0))});
+        seek(scene::time_at(timeline(marked_language_), across));
+    } else if (entity.starts_with("event:")) {
+        for (const scene::TimelineMark& mark : timeline(marked_language_).marks)
+            if (mark.event.value == number_in(entity)) seek(mark.time);
     } else if (entity.starts_with("node:")) {
         request = press_node(std::string(rest.substr(0, rest.find('#'))));
     } else if (auto* shown = std::get_if<ShownNode>(&state_.subject);
@@ -214,7 +207,7 @@ Request Screen::press(std::string_view entity, double across) {
 
 void Screen::open(Script script, core::Instant now, core::Instant live) {
     sandbox_.open(std::move(script), now, live);
-    state_.is_playing = false;
+    sandbox_.run().pause();
     state_.subject = {};
     state_.zoom.reset();
     // Whoever follows a link to a moment is told about the harm up to there.
@@ -234,7 +227,7 @@ void Screen::end_search(BreakResult result) {
     sandbox_.replace(std::move(result.found->script), start, start);
     known_until_ = start;
     noticed_.clear();
-    state_.is_playing = true;
+    sandbox_.run().play();
 }
 
 }  // namespace brokerscope::sim::sandbox

@@ -1,17 +1,18 @@
 #pragma once
-// The sandbox's live screen, without any toolkit: a draw list, and what a press on each of its
-// entities does. A host paints the list, passes on presses and time, and serves a few requests.
+// The sandbox's controls and its callout around the viewer, without any toolkit: a draw list, and
+// what a press on each of its entities does. A host paints the list, passes on presses and time,
+// and serves a few requests.
 
 #include "sim/picture/scene/drawing/draw_list.h"
 #include "sim/picture/scene/drawing/theme.h"
-#include "sim/picture/scene/motion.h"
 #include "sim/screen/document/settings_page.h"
+#include "sim/screen/playback/marks.h"
 #include "sim/screen/sandbox/model/break_it.h"
 #include "sim/screen/sandbox/model/sandbox.h"
 #include "sim/screen/sandbox/screen/view_state.h"
+#include "sim/screen/viewer/viewer.h"
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -20,6 +21,8 @@
 
 namespace brokerscope::sim::sandbox {
 
+struct Pad;
+
 class Screen {
 public:
     explicit Screen(Script script = {});
@@ -27,16 +30,16 @@ public:
     const Sandbox& sandbox() const { return sandbox_; }
     const ViewState& state() const { return state_; }
 
-    scene::DrawList draw(const scene::Theme& theme, std::string_view language,
-                         scene::Size size) const;
+    scene::DrawList draw(const scene::Theme& theme, std::string_view language, scene::Size size,
+                         bool is_animated = false) const;
     /// The same for a phone: everything in one column, as tall as it needs to be.
-    scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language,
-                                 double width) const;
+    scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language, double width,
+                                 bool is_animated = false) const;
     /// One of those two, with everything that is on its way where it is now. `theme` must outlive
     /// the screen.
     scene::DrawList frame(const scene::Theme& theme, std::string_view language, scene::Size size,
                           bool is_upright = false);
-    void come_to_rest() { motion_.cut(); }
+    void come_to_rest() { sandbox_.run().come_to_rest(); }
     /// `seconds` of real time have passed. False if the picture is still the same.
     bool advance(double seconds);
     /// `entity` is an ID in the draw list, or one of the controls that only keys have:
@@ -65,7 +68,7 @@ public:
     /// The topic, the zoom and the callout's record, for a link, and the other way around.
     std::string shown() const;
     void show_again(std::string_view shown);
-    void set_preferences(Preferences preferences) { state_.preferences = preferences; }
+    void set_preferences(Preferences preferences);
     void set_key(std::string key) { state_.key = std::move(key); }
     void set_value(std::string value) { state_.value = std::move(value); }
     void show_search(std::uint64_t done);
@@ -75,7 +78,10 @@ private:
     /// A replay starts this long before the fault that matters.
     static constexpr core::Duration lead_in = core::seconds(3);
 
-    void play(double seconds);
+    scene::TimelineState timeline(std::string_view language) const;
+    stage::Transport transport(const Pad& pad) const;
+    double draw_stage(Pad& pad, double top, double height, bool is_animated) const;
+    std::optional<Tool> tool() const { return viewer_.staging().tool; }
     Request press_node(const std::string& node);
     Request press_menu(std::string_view entry, ShownNode& shown);
     Request press_button(std::string_view id);
@@ -103,18 +109,18 @@ private:
 
     Sandbox sandbox_;
     ViewState state_;
+    mutable Viewer viewer_;
+    mutable std::optional<RunMarks> marks_;  // of that recording, in that language
+    mutable std::weak_ptr<const Recording> marked_;
+    mutable std::string marked_language_;
     ui::SettingsState settings_;
     /// During a retrial, the run without the fix. It keeps pace, so that the comparison is fair.
-    std::unique_ptr<Playthrough> baseline_;
+    std::shared_ptr<Playthrough> baseline_;
     core::Instant known_until_;  // harm up to here gets no callout
     /// Later harm that has had its turn. The account can find harm after the moment that it dates
     /// it to, so the time alone does not say that.
     std::set<std::pair<scenario::RecordName, Harm::Kind>> noticed_;
     double notice_age_ = 0;
-    scene::Motion motion_;
-    std::function<scene::DrawList(const Screen&)> painter_;  // of the latest frame
-    core::Instant animated_;  // `motion_` has come this far; any other time is a jump
-    int slowdown_ = 1;        // changes only on a beat
 };
 
 }  // namespace brokerscope::sim::sandbox

@@ -16,11 +16,10 @@ Status Screen::status() const {
     const ShownRecord* shown = state_.shown_record();
     const bool is_unasked = shown != nullptr && shown->is_explained && shown->language.empty();
     return {.now = sandbox_.now(),
-            .is_moving =
-                state_.is_playing || sandbox_.is_catching_up() || is_unasked || motion_.has_begun(),
-            .is_aiming = state_.tool.has_value(),
-            .can_cancel = state_.tool || state_.zoom || state_.subject.index() != 0 ||
-                          state_.stage.is_menu_open,
+            .is_moving = sandbox_.run().is_moving() || sandbox_.is_catching_up() || is_unasked,
+            .is_aiming = tool().has_value(),
+            .can_cancel = tool() || state_.zoom || state_.subject.index() != 0 ||
+                          viewer_.staging().is_menu_open,
             .can_undo = sandbox_.can_undo(),
             .can_redo = sandbox_.can_redo()};
 }

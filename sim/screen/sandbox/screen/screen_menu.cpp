@@ -25,8 +25,9 @@ bool has_own_control(const Act& act, const ShownNode& shown) {
 }
 
 std::vector<Act> acts_of(const ShownNode& shown, const Playthrough& run) {
-    std::vector<Act> acts = acts_on(shown.part.empty() ? "node:" + shown.node : shown.part,
-                                    run.view(), run.scenario(), run.added_faults());
+    std::vector<Act> acts =
+        acts_on(shown.part.empty() ? "node:" + shown.node : shown.part, run.view(),
+                run.recording().scenario(), run.recording().edits());
     std::erase_if(acts,
                   [&](const Act& act) { return !act.legal() || has_own_control(act, shown); });
     return acts;
@@ -78,9 +79,8 @@ Menu Screen::menu(std::string_view language) const {
     };
     const bool is_first = shown->part.empty() && shown->act.empty();
     for (std::size_t i = 0; is_first && i < std::to_underlying(Tool::other); ++i)
-        if (const auto tool = static_cast<Tool>(i);
-            !sandbox_.refusal(command_of(tool, shown->node)))
-            offer(std::string(stage::tool_ids[i]), std::string(title_of(tool).in(language)));
+        if (const auto one = static_cast<Tool>(i); !sandbox_.refusal(command_of(one, shown->node)))
+            offer(std::string(stage::tool_ids[i]), std::string(title_of(one).in(language)));
     for (const Act& act : acts_of(*shown, sandbox_.run())) {
         if (shown->act.empty())
             offer("act:" + act.id, act.title.in(language) + (act.choices.size() > 1 ? "…" : ""));
@@ -96,9 +96,9 @@ Menu Screen::menu(std::string_view language) const {
 }
 
 Request Screen::press_menu(std::string_view entry, ShownNode& shown) {
-    if (const auto tool = stage::tool_named(entry)) {
-        state_.is_playing |= shown.resumes;
-        perform(command_of(*tool, shown.node));
+    if (const auto one = stage::tool_named(entry)) {
+        if (shown.resumes) sandbox_.run().play();
+        perform(command_of(*one, shown.node));
         return Request::none;
     }
     const std::string_view id = entry.substr(entry.find(':') + 1);
@@ -111,7 +111,7 @@ Request Screen::press_menu(std::string_view entry, ShownNode& shown) {
     const std::vector<Act> acts = acts_of(shown, sandbox_.run());
     const auto act = std::ranges::find(acts, shown.act, &Act::id);
     if (act != acts.end() && !is_way && act->choices.size() > 1) return Request::choose;
-    state_.is_playing |= shown.resumes;
+    if (shown.resumes) sandbox_.run().play();
     state_.notice = Refusal::not_possible_now;
     if (act == acts.end()) return Request::none;
     const auto way =

@@ -3,8 +3,8 @@
 #include "sim/scenario/format/forms.h"
 #include "sim/screen/sandbox/model/start_settings.h"
 #include "sim/screen/sandbox/screen/controls.h"
-#include "sim/screen/sandbox/screen/pad.h"
 #include "sim/screen/sandbox/screen/screen.h"
+#include "sim/screen/sandbox/screen/staging.h"
 
 #include <algorithm>
 #include <ranges>
@@ -106,9 +106,9 @@ void Screen::show_score(Score score) {
             if (score_of(harm.kind) == score && seen.emplace(harm.record, harm.kind).second)
                 counted.emplace_back(harm.record, &harm);
     } else {
-        for (const RecordId record : run.sent_records())
-            if (score == Score::acked ? run.is_acked(record)
-                                      : score == Score::sent || account.term_of(record) == score)
+        for (const RecordId record :
+             account.records_in(score == Score::acked ? Score::sent : score))
+            if (score != Score::acked || run.is_acked(record))
                 counted.emplace_back(record, nullptr);
     }
     if (counted.empty()) return;
@@ -152,13 +152,13 @@ bool Screen::press_answer(std::string_view id) {
     } else if (id == "explain") {
         shown->is_explained = true;
         shown->opened = shown->opened.value_or(sandbox_.now());
-        state_.is_playing = false;
+        sandbox_.run().pause();
     } else if (id.starts_with(step) && shown->answer) {
         const std::int64_t index = scenario::parse_integer(id.substr(step.size())).value_or(-1);
         if (index < 0 || index >= std::ssize(shown->answer->steps)) return false;
-        state_.is_playing = false;
+        sandbox_.run().pause();
         seek(shown->answer->steps[static_cast<std::size_t>(index)].time);
-    } else if (shown->opened && (id == "dismiss" || (id == "cancel" && !state_.tool))) {
+    } else if (shown->opened && (id == "dismiss" || id == "cancel")) {
         sandbox_.seek(std::max(*shown->opened, sandbox_.now()));
         forget_subject();
     } else {
@@ -182,13 +182,12 @@ void Screen::try_fix() {
         if (last - step.time <= reading_time) first = std::min(first, step.time);
     const Retrial trial{answer.fix->name, score_of(*shown->harm),
                         std::max(asked, last + core::seconds(5))};
-    baseline_ =
-        std::make_unique<Playthrough>(Deployment(sandbox_.script()).scenario_text(time_max));
+    baseline_ = sandbox_.shared_run();
     sandbox_.replace(*std::move(fixed), std::max(first - lead_in, core::Instant{}),
                      sandbox_.live());
     forget_subject();
     state_.subject = trial;
-    state_.is_playing = true;
+    sandbox_.run().play();
 }
 
 void Screen::follow_baseline() {
@@ -196,9 +195,10 @@ void Screen::follow_baseline() {
     auto* trial = std::get_if<Retrial>(&state_.subject);
     if (trial == nullptr) return baseline_.reset();
     trial->without.reset();
-    baseline_->let_account_lag(state_.is_playing);
-    if (baseline_->run_until(sandbox_.now(), events_per_frame) && !sandbox_.is_catching_up() &&
-        sandbox_.now() >= trial->until)
+    // Until the replay has caught up, that run is still on the stage.
+    if (sandbox_.is_catching_up() || sandbox_.now() < trial->until) return;
+    baseline_->let_account_lag(sandbox_.run().playing());
+    if (baseline_->go_to(sandbox_.now(), events_per_frame))
         trial->without = baseline_->account(sandbox_.deployment().removed_groups()).scores();
 }
 

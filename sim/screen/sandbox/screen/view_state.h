@@ -2,12 +2,11 @@
 // What the sandbox's screen remembers apart from the cluster: what is chosen, and what it has to
 // say.
 
-#include "sim/picture/stage/options.h"
+#include "sim/picture/stage/tools.h"
 #include "sim/screen/sandbox/model/deployment.h"
 #include "sim/screen/sandbox/model/playthrough.h"
 #include "sim/screen/sandbox/screen/hosted_screen.h"
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -16,8 +15,6 @@
 namespace brokerscope::sim::sandbox {
 
 using stage::Tool;
-
-inline constexpr std::array speeds{0.25, 0.5, 1.0, 2.0, 4.0};
 
 struct ShownRecord {
     scenario::RecordName name;
@@ -66,10 +63,6 @@ struct ViewState {
     std::size_t group = 0;
     std::optional<int> zoom;  ///< the only partition on the board
     bool shows_all_controls = false;
-    stage::Options stage;  ///< its layers and their menu
-    std::optional<Tool> tool;
-    bool is_playing = true;
-    std::size_t speed = 2;  ///< a place in `speeds`
     bool is_real_time = false;
     std::string key = "alice";
     std::string value;

@@ -1,8 +1,6 @@
 #include "sim/screen/sandbox/screen/words.h"
-#include "sim/picture/scene/harm_marks.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace brokerscope::sim::sandbox {
 
@@ -11,37 +9,6 @@ std::string clock_text(core::Instant time) {
     if (seconds < 120) return fmt::format("{} s", seconds);
     if (seconds < 3600) return fmt::format("{}:{:02}", seconds / 60, seconds % 60);
     return fmt::format("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
-}
-
-std::string Words::node(trace::Name name) const {
-    return std::string(sandbox_.run().view().names().text(name));
-}
-
-std::string Words::label(RecordId record) const {
-    const scenario::Scenario& story = sandbox_.run().scenario();
-    const trace::NameTable& names = sandbox_.run().view().names();
-    const scenario::Client* client = story.client(names.text(record.client));
-    if (client == nullptr || !client->producer) return "?";
-    const std::string& topic = client->producer->send.front().topic;
-    return scene::numbered(
-        labels_.try_emplace(topic, story, topic).first->second.of(record, names));
-}
-
-std::string Words::condition(std::string_view node) const {
-    const NodeView* known = sandbox_.run().node(node);
-    switch (known != nullptr ? known->state : ProcessState::unknown) {
-        case ProcessState::unknown:
-            return node.contains("-v") ? say("restarting") : say("starting");
-        case ProcessState::crashed: return known->power_lost ? say("no power") : say("crashed");
-        case ProcessState::stopped: return say("stopped");
-        case ProcessState::paused: return say("paused");
-        case ProcessState::up: break;
-    }
-    if (known->gave_up) return say("gave up");
-    if (const Firing* cut = sandbox_.run().cut_of(node))
-        return cut->action == "isolate" ? say("isolated") : say("link cut");
-    if (node.starts_with("broker") && (!known->registered || known->fenced)) return say("joining");
-    return {};
 }
 
 std::string Words::refusal(Refusal refusal) const {
@@ -115,13 +82,14 @@ std::string Words::effect(const Command& command, const Settings& before) const 
                : say("The next {} response of {} will be dropped.", api, strike->node);
 }
 
-std::string Words::hint(const ViewState& state) const {
+std::string Words::hint(const ViewState& state, std::optional<Tool> tool) const {
     if (sandbox_.is_catching_up()) return say("Replaying… {:.0f}%", sandbox_.progress() * 100);
+    if (sandbox_.is_full()) return refusal(Refusal::script_is_full);
     if (const auto* refused = std::get_if<Refusal>(&state.notice)) return refusal(*refused);
-    if (state.tool) return hint_of(*state.tool, language_);
+    if (tool) return hint_of(*tool, language_);
     if (const auto* command = std::get_if<Command>(&state.notice))
         if (std::string text = effect(*command, state.settings_before); !text.empty()) return text;
-    if (!state.is_playing) return say("The clock is stopped. Press Play to continue.");
+    if (!sandbox_.run().playing()) return say("The clock is stopped. Press Play to continue.");
     return say("Pick a fault, then click its target.");
 }
 

@@ -2,13 +2,11 @@
 // What the sandbox calls things, and its short messages.
 
 #include "sim/language/speech.h"
-#include "sim/picture/scene/record_label.h"
 #include "sim/screen/sandbox/model/sandbox.h"
 #include "sim/screen/sandbox/screen/view_state.h"
 
 #include <fmt/format.h>
 
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,14 +20,8 @@ public:
 
     Speech say;
 
-    std::string node(trace::Name name) const;
-    /// As on its card.
-    std::string label(RecordId record) const;
-    /// `crashed`, `isolated`; empty if nothing is wrong with the node.
-    std::string condition(std::string_view node) const;
-
     /// The line below the tools.
-    std::string hint(const ViewState& state) const;
+    std::string hint(const ViewState& state, std::optional<Tool> tool) const;
 
     /// `orders/0 and 2`, `12 partitions`.
     std::string partitions(const Topic& topic, std::vector<int> indices) const;
@@ -42,7 +34,6 @@ private:
 
     const Sandbox& sandbox_;
     std::string_view language_;
-    mutable std::map<std::string, scene::RecordLabels> labels_;  // by topic
 };
 
 /// `42 s`, `3:05`.

@@ -36,7 +36,8 @@ public:
         : recording_(std::move(recording)),
           reader_(recording_->store()),
           timeline_(reader_),
-          history_(recording_->scenario(), recording_->store(), recording_->index()) {}
+          history_(recording_->scenario(), recording_->store(),
+                   std::bind_front(&Recording::record_in, recording_.get())) {}
 
     const Recording& recording() const { return *recording_; }
     core::Instant end() const { return recording_->end(); }

@@ -2,7 +2,7 @@
 
 #include "core/base/random.h"
 #include "sim/picture/stage/blockage.h"
-#include "sim/screen/sandbox/screen/live_source.h"
+#include "sim/screen/sandbox/screen/staging.h"
 #include "sim/screen/sandbox/screen/words.h"
 #include "tests/sim/screen/sandbox/player.h"
 
@@ -21,7 +21,9 @@ protected:
         std::vector<std::optional<sim::stage::Blockage>> partitions, groups;
     };
     Blockages blockages() const {
-        const LiveSource source(screen.sandbox(), screen.state(), "en");
+        const sim::stage::Options options = staged({}, screen.sandbox(), screen.state(), "en");
+        const sim::scene::Moment moment = screen.sandbox().run().moment();
+        const sim::stage::Source source(moment, {sim::scene::light_theme()}, options);
         const sim::stage::BlockageFinder finder(source);
         Blockages all;
         for (const auto partition : source.partitions())
@@ -132,10 +134,11 @@ TEST_F(SandboxCauses, after_random_faults_exactly_the_stalled_partitions_have_a_
         }
         screen.advance(90);
         const auto effects = [&](int index) {
-            return std::ranges::count_if(run().sent_records(), [&](sim::RecordId id) {
-                const LiveAccount::Record record = run().account().record(id);
-                return record.partition == index && record.is_processed;
-            });
+            return std::ranges::count_if(
+                run().account().records_in(sim::Score::sent), [&](sim::RecordId id) {
+                    const LiveAccount::Record record = run().account().record(id);
+                    return record.partition == index && record.is_processed;
+                });
         };
         const std::array before{effects(0), effects(1)};
         screen.advance(70);

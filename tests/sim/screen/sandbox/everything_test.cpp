@@ -40,7 +40,7 @@ TEST(SandboxFaults, each_one_of_a_menu_is_saved_and_replays_as_it_was_seen) {
             all += file;
             const SavedSandbox saved = parse_saved(file).value();
             Playthrough again(Deployment(saved.script).scenario_text(time_max));
-            again.run_until(saved.now);
+            again.go_to(saved.now);
             EXPECT_EQ(history_of(again), history_of(player.run()));
         });
     for (const char* fault : {"disk.full", "disk.corrupt", "cut", "slow", "elect", "partition"})
@@ -74,9 +74,9 @@ TEST(SandboxFaults, a_click_on_a_node_leads_to_its_menu_and_the_clock_waits_for_
     player.press({"node:broker-1"});
     ASSERT_NE(player.picture().find("button:actions"), nullptr);
     ASSERT_EQ(player.screen.press("button:actions"), Request::choose);
-    EXPECT_FALSE(player.screen.state().is_playing);
+    EXPECT_FALSE(player.screen.sandbox().run().playing());
     player.screen.press("use:crash");
-    EXPECT_TRUE(player.screen.state().is_playing);
+    EXPECT_TRUE(player.screen.sandbox().run().playing());
 }
 
 TEST(SandboxLinks, one_holds_the_record_of_the_callout) {

@@ -84,7 +84,8 @@ TEST_F(SandboxPicture, a_large_cluster_marks_its_harm_and_a_click_shows_the_reco
     Script script{.start = {.brokers = 20}};
     script.start.topics[0].settings = {.partitions = 100, .replication_factor = 1};
     screen = Screen(script);
-    const LiveAccount::Record first = run().account().record(run().sent_records().front());
+    const LiveAccount::Record first =
+        run().account().record(run().account().records_in(sim::Score::sent).front());
     const sim::trace::Partition partition{*run().view().names().find("orders"), first.partition};
     const std::string leader =
         "node:" + broker_name(run().view().partition(partition)->leader.value);

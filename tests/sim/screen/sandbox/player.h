@@ -85,11 +85,17 @@ inline std::int64_t found_by(const sim::Report& report, std::string_view check) 
     return -1;
 }
 
+inline std::int64_t sent_by_producers(const sim::sandbox::Playthrough& run) {
+    std::int64_t sent = 0;
+    for (const sim::ProducerView& producer : run.view().producers()) sent += producer.sent;
+    return sent;
+}
+
 /// Each record with its fate, and each harm with its time.
 inline std::string history_of(const sim::sandbox::Playthrough& run) {
     std::string text;
     const sim::sandbox::LiveAccount& account = run.account();
-    for (const sim::RecordId id : run.sent_records()) {
+    for (const sim::RecordId id : run.account().records_in(sim::Score::sent)) {
         const sim::sandbox::LiveAccount::Record record = account.record(id);
         text += fmt::format("{} {}@{} {} {} {}\n", sim::scenario::to_string(run.name_of(id)),
                             record.partition, record.offset.value, run.is_acked(id),

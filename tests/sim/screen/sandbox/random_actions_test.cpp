@@ -20,7 +20,7 @@ void check_saved_file(SandboxPlayer& player) {
     const Sandbox& sandbox = player.screen.sandbox();
     const std::string text = sandbox.scenario_text();
     Playthrough saved(text);
-    saved.run_until(sandbox.now());
+    saved.go_to(sandbox.now());
     ASSERT_EQ(history_of(saved), history_of(sandbox.run())) << text;
     const auto reopened = parse_saved(saved_text(sandbox));
     ASSERT_TRUE(reopened) << text;
@@ -52,7 +52,7 @@ void press_at_random(std::uint64_t seed, int actions) {
             const bool is_node = entity.id.starts_with("node:");
             if (entity.id == "button:reset" && random.below(8) != 0) continue;
             if (entity.id.starts_with("record:") && random.below(8) != 0) continue;
-            if (is_node == player.screen.state().tool.has_value()) choices.push_back(entity.id);
+            if (is_node == player.screen.status().is_aiming) choices.push_back(entity.id);
         }
         choices.emplace_back(random.below(2) == 0 ? "button:cancel" : "button:redo");
         const std::string& choice = choices[random.below(choices.size())];
@@ -61,7 +61,7 @@ void press_at_random(std::uint64_t seed, int actions) {
         if (player.screen.state().shows_whole_answer() &&
             player.screen.sandbox().script().steps.size() < 20)
             player.answer(language);
-        if (!player.screen.state().is_playing && random.below(2) == 0)
+        if (!player.screen.sandbox().run().playing() && random.below(2) == 0)
             player.screen.press("button:play");
         player.screen.advance(static_cast<double>(random.below(30)) / 10);
         if (action % 100 == 0) check_saved_file(player);

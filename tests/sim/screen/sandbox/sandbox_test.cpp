@@ -118,7 +118,7 @@ TEST_F(SandboxTest, a_client_setting_takes_effect_by_a_restart_and_leaves_the_pa
     screen.press("button:back");
     screen.press("button:forward");
     Playthrough replayed(screen.sandbox().scenario_text());
-    replayed.run_until(Sandbox::opening);
+    replayed.go_to(Sandbox::opening);
     EXPECT_EQ(history_of(replayed), before);
     press({"button:play"});
     wait(10);
@@ -150,7 +150,7 @@ TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_co
         press({"button:send:producer-1", "button:send:producer-1", "button:send:producer-1"});
         screen.press("button:forward");
         std::vector<std::int32_t> partitions;
-        for (const sim::RecordId record : run().sent_records())
+        for (const sim::RecordId record : run().account().records_in(sim::Score::sent))
             if (run().content_of(record).key == key)
                 partitions.push_back(run().account().record(record).partition);
         ASSERT_EQ(partitions.size(), 3U) << key;
@@ -162,7 +162,7 @@ TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_co
 TEST_F(SandboxTest, a_record_shows_its_chosen_value_and_equal_values_are_no_duplicates) {
     for (const std::string value : {"paid", "{n}: \"x\", #", "客户", "null"}) {
         screen.set_value(value);
-        const std::size_t sent = run().sent_records().size();
+        const std::size_t sent = run().account().records_in(sim::Score::sent).size();
         screen.press("button:send:producer-1");
         screen.press("button:send:producer-1");
         wait(3);
@@ -239,6 +239,19 @@ TEST_F(SandboxTest, an_action_after_a_rewind_replaces_the_future) {
     EXPECT_TRUE(run().is_running("broker-1"));
 }
 
+TEST_F(SandboxTest, a_rewind_shows_the_score_and_the_picture_of_that_moment) {
+    crash_a_leader_with_an_unreplicated_record();
+    press({"button:play"});
+    const std::string before = history_of(run());
+    const sim::Scores scores = screen.sandbox().account().scores();
+    for (int step = 0; step < 150; ++step) screen.press("button:forward");
+    ASSERT_GT(score("lost"), 0);
+    press({"button:rewind", "button:rewind", "button:rewind"});
+    EXPECT_EQ(history_of(run()), before);
+    EXPECT_EQ(screen.sandbox().account().scores().counts, scores.counts);
+    EXPECT_THAT(texts(), Not(HasSubstr("acked, but lost")));
+}
+
 TEST_F(SandboxTest, break_it_plays_a_loss_under_acks_1) {
     EXPECT_EQ(screen.press("button:break"), Request::search);
     screen.end_search(
@@ -263,20 +276,30 @@ TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
     const auto time = [&](const char* what, const auto& work) {
         const std::clock_t start = std::clock();
         work();
-        while (screen.sandbox().is_catching_up()) screen.advance(0);
         EXPECT_GT(score("sent"), 3500);
         fmt::print("after an hour, {} takes {} ms of CPU time\n", what,
                    (std::clock() - start) * 1000 / CLOCKS_PER_SEC);
     };
+    const auto catch_up = [&] {
+        while (screen.sandbox().is_catching_up()) screen.advance(0);
+    };
     fmt::print("an hour takes {} KiB\n", growth >> 10);
     time("a minute of play", [&] { wait(60); });
     time("a fault", [&] { press({"button:crash", "node:broker-1"}); });
-    time("a new consumer", [&] { press({"button:consumers:+"}); });
-    time("a rewind", [&] {
-        screen.press("button:rewind");
-        EXPECT_TRUE(screen.sandbox().is_catching_up()) << "a long replay must not block a frame";
+    time("a new consumer, until it is drawn", [&] {
+        screen.press("button:consumers:+");
+        EXPECT_NE(picture().find("node:consumer-2"), nullptr);
     });
-    EXPECT_EQ(score("sent"), std::ssize(run().sent_records())) << "a stopped clock has no lag";
+    EXPECT_TRUE(screen.sandbox().is_catching_up()) << "a long replay must not block a frame";
+    time("the replay after it", catch_up);
+    time("an undo, until it is drawn", [&] {
+        screen.press("button:undo");
+        EXPECT_EQ(picture().find("node:consumer-2"), nullptr);
+    });
+    catch_up();
+    time("a rewind", [&] { screen.press("button:rewind"); });
+    EXPECT_FALSE(screen.sandbox().is_catching_up());
+    EXPECT_EQ(score("sent"), sent_by_producers(run())) << "a stopped clock has no lag";
 }
 
 TEST_F(SandboxTest, a_group_switches_to_a_share_group_and_back) {

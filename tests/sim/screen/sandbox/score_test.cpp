@@ -29,10 +29,12 @@ Sandbox settled_sandbox(std::uint64_t seed, const std::function<void(const Sandb
                       .share_groups = random.below(4) == 0 ? 1 : 0};
     topic.settings.idempotence = topic.settings.acks == Acks::all && random.below(2) == 0;
     Sandbox sandbox(script);
+    sandbox.run().set_real_time(true);
     const auto wait = [&](core::Duration time) {
         for (const core::Instant end = sandbox.now() + time; sandbox.now() < end;) {
-            sandbox.advance(std::min(end - sandbox.now(), core::milliseconds(100)));
-            while (sandbox.is_catching_up()) sandbox.advance({});
+            sandbox.advance(
+                sim::in_seconds(std::min(end - sandbox.now(), core::milliseconds(100))));
+            while (sandbox.is_catching_up()) sandbox.advance(0);
             if (watch) watch(sandbox);
         }
     };
@@ -89,6 +91,24 @@ TEST(SandboxScore, counts_records_that_a_share_group_skips_at_reused_offsets) {
               sim::count_harm(saved->harms(), core::trace::EventId{UINT64_MAX - 1}).lost);
 }
 
+// Another replica may still take over, so only the final audit decides that it is lost.
+TEST(SandboxScore, is_that_of_the_saved_file_at_the_same_moment_after_a_corruption) {
+    for (const char* node : {"node:broker-1", "node:broker-2"}) {
+        SandboxPlayer player;
+        for (const char* entity : {"button:other", node, "use:act:disk.corrupt"})
+            player.screen.press(entity);
+        player.screen.press(player.screen.menu("en").entries.at(0).entity);
+        player.wait(30);
+        const std::string text = player.screen.scenario_text();
+        ASSERT_TRUE(text.contains("disk.corrupt")) << text;
+        const auto saved = sim::Recording::make(sim::scenario::load(text, "saved.yaml").value());
+        Scores recorded = sim::RunScores(*saved).at(
+            sim::Playhead(saved).position_at(player.screen.sandbox().now()).event);
+        recorded[Score::acked] = player.acked();
+        EXPECT_EQ(recorded.counts, player.screen.sandbox().account().scores().counts) << text;
+    }
+}
+
 // A producer that has only just come back, or is blocked in send(), still has records to make up
 // for. So each step leaves it the time to catch up.
 TEST(SandboxScore, has_the_records_of_the_saved_file_even_if_a_producer_is_down) {
@@ -101,7 +121,7 @@ TEST(SandboxScore, has_the_records_of_the_saved_file_even_if_a_producer_is_down)
                 sandbox.perform(Restart{node});
             else
                 sandbox.perform(Strike{static_cast<Fault>(random.below(6)), node});
-            sandbox.advance(core::milliseconds(random.below(2) == 0 ? 4200 : 9300));
+            sandbox.seek(sandbox.now() + core::milliseconds(random.below(2) == 0 ? 4200 : 9300));
         }
         const std::string text = sandbox.scenario_text();
         const auto saved = sim::Recording::make(sim::scenario::load(text, "saved.yaml").value());
@@ -116,15 +136,15 @@ TEST(SandboxScore, has_the_records_of_the_saved_file_even_if_a_producer_is_down)
 // A record in flight, or in the hands of a consumer that has committed it, is not lost yet.
 TEST(SandboxScore, counts_every_sent_record_and_never_takes_back_a_loss) {
     // A committed offset that fails validation, a seek before a revocation, two owners at once,
-    // and retries of records that a share group has skipped.
-    std::vector<std::uint64_t> seeds{1053, 1098, 1101, 1062};
+    // retries of records that a share group has skipped, and a share group that loses its state.
+    std::vector<std::uint64_t> seeds{1053, 1098, 1101, 1062, 1141};
     seeds.append_range(test::property_seeds(25));
     for (const std::uint64_t seed : seeds) {
         SCOPED_TRACE(fmt::format("seed {}", seed));
         std::vector<sim::Harm> losses;
         settled_sandbox(seed, [&](const Sandbox& sandbox) {
             const LiveAccount& account = sandbox.account();
-            ASSERT_EQ(account.scores()[Score::sent], std::ssize(sandbox.run().sent_records()));
+            ASSERT_EQ(account.scores()[Score::sent], sent_by_producers(sandbox.run()));
             ASSERT_EQ(account.scores()[Score::skipped], 0);
             for (const sim::Harm& loss : std::exchange(losses, {}))
                 EXPECT_EQ(account.term_of(loss.record), Score::lost)

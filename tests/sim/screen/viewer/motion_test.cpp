@@ -131,7 +131,7 @@ struct PlayedSandbox {
     DrawList still() const { return screen.draw(scene::light_theme(), "en", stage_size); }
     /// Calls `look` with each frame.
     void play(double seconds, const std::function<void(const DrawList&)>& look = {}) {
-        const std::set<std::string> names = names_in(screen.sandbox().run().scenario());
+        const std::set<std::string> names = names_in(screen.sandbox().run().recording().scenario());
         for (int i = 0; i < seconds * 60; ++i) {
             screen.advance(frame_seconds);
             screen.take_inquiry("en");  // until a host does, the screen asks for more frames

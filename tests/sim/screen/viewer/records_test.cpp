@@ -110,7 +110,7 @@ TEST(RunScores, count_a_record_once_however_many_read_it) {
 
 TEST(RunScores, are_those_of_the_live_sandbox) {
     sandbox::Sandbox live(sandbox::Script{});
-    for (int second = 0; second < 12; ++second) live.advance(core::milliseconds(1130));
+    for (int second = 0; second < 12; ++second) live.seek(live.now() + core::milliseconds(1130));
     const RunPtr run = run_of(live.scenario_text());
     Scores recorded = RunScores(*run).at(Playhead(run).position_at(live.now()).event);
     const Scores shown = live.account().scores();

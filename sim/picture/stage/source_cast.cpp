@@ -1,8 +1,9 @@
-#include "sim/picture/stage/recorded_source.h"
+// Who is on the stage, what it is about, and what things are called. See source.h.
+
+#include "sim/picture/stage/source.h"
 
 #include "core/base/printable.h"
 #include "sim/judge/view/history/history_writer.h"
-#include "sim/judge/view/records/batch_records.h"
 #include "sim/picture/scene/harm_marks.h"
 #include "sim/picture/scene/membership.h"
 #include "sim/picture/scene/partition_nodes.h"
@@ -13,17 +14,19 @@
 
 namespace brokerscope::sim::stage {
 
-RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& look,
-                               const Options& options)
-    : Source(moment.scenario, moment.view, moment.history->up_to(moment.view.last_event()),
-             look.language),
+Source::Source(const scene::Moment& moment, const scene::Look& look, const Options& options)
+    : scenario(moment.scenario),
+      view(moment.view),
+      history(moment.history->up_to(moment.view.last_event())),
+      language(look.language),
+      is_live(options.live != nullptr),
       moment_(moment),
       labels_(moment, options.zoom_hides_clients ? options.zoomed_topic() : ""),
       barriers_({moment.scenario, moment.view, moment.edits}),
       disks_({moment.scenario, moment.view, moment.edits}),
       options_(options) {
     time = moment.time;
-    linger = moment.pace * 2;
+    linger = is_live ? core::seconds(2) : moment.pace * 2;
     edits = moment.edits;
     barriers = &barriers_;
     disks = &disks_;
@@ -31,18 +34,28 @@ RecordedSource::RecordedSource(const scene::Moment& moment, const scene::Look& l
     emphasis.is_aiming = options.tool.value_or(Tool::other) != Tool::other;
     emphasis.tool = options.tool;
     emphasis.may_swap = options.may_swap && options.has_controls;
-    layers = layers_for(scenario).with(options.shown, options.hidden);
+    layers = is_live ? Layers{Layer::replicas, Layer::buffers, Layer::causes, Layer::leaders}
+                     : layers_for(scenario);
     for (const Harm& harm : moment.harms) {
         if (!harm.holds_at(now())) continue;
         if (harm.is_on_a_card()) harms.push_back(&harm);
         if (harm.kind == Harm::Kind::dropped) dropped.insert(harm.record);
+        if (harm.kind == Harm::Kind::dropped || harm.kind == Harm::Kind::failed)
+            undelivered.insert(harm.record);
     }
-    cast_nodes(look);
-    cast_topics();
-    emphasize(look, options);
+    if (is_live) {
+        cast = options.live->cast;
+        emphasis = options.live->emphasis;
+        layers.set(Layer::watermarks, emphasis.zoom.has_value());
+    } else {
+        cast_nodes(look);
+        cast_topics();
+        emphasize(look, options);
+    }
+    layers = layers.with(options.shown, options.hidden);
 }
 
-void RecordedSource::cast_nodes(const scene::Look& look) {
+void Source::cast_nodes(const scene::Look& look) {
     for (const scenario::Broker& broker : scenario.cluster.brokers)
         cast.brokers.push_back(broker.id);
     for (const scenario::Controller& one : scenario.cluster.controllers)
@@ -77,7 +90,7 @@ void RecordedSource::cast_nodes(const scene::Look& look) {
     }
 }
 
-void RecordedSource::cast_topics() {
+void Source::cast_topics() {
     for (const scenario::Topic& topic : scenario.cluster.topics)
         cast.topics.push_back({topic.name});
     for (const PartitionView& one : view.partitions()) {
@@ -97,7 +110,7 @@ void RecordedSource::cast_topics() {
         topic.min_in_sync = min_in_sync_at(moment_, topic.name).value_or(1);
 }
 
-void RecordedSource::emphasize(const scene::Look& look, const Options& options) {
+void Source::emphasize(const scene::Look& look, const Options& options) {
     // The other run of a comparison has a record at another offset, so its ring goes by its name.
     emphasis.ringed = look.focus;
     const auto is_record = [](const std::string& id) { return id.starts_with("record:"); };
@@ -122,18 +135,31 @@ void RecordedSource::emphasize(const scene::Look& look, const Options& options) 
     }
 }
 
-std::optional<RecordId> RecordedSource::record_in(trace::Partition partition, const LogBatch& batch,
-                                                  core::Offset offset) const {
-    return sim::record_in(moment_.index, partition, batch, offset);
+std::optional<RecordId> Source::record_in(trace::Partition partition, const LogBatch& batch,
+                                          core::Offset offset) const {
+    return moment_.history->finder()(partition, batch, offset);
 }
 
-double RecordedSource::progress(const MessageView& message, core::Instant when) const {
+double Source::progress(const MessageView& message, core::Instant when) const {
     constexpr double waits_at = 0.35;
     const auto ratio = [](core::Duration a, core::Duration b) {
         return std::clamp(
             static_cast<double>(a.ns) / static_cast<double>(std::max<std::int64_t>(b.ns, 1)), 0.0,
             1.0);
     };
+    if (is_live) {
+        // Its arrival has not happened yet, so the usual latency must do.
+        if (when - message.sent > core::seconds(10)) return -1;
+        if (options_.live->reduces_motion) return 0.5;
+        const std::string from = text(message.message.from);
+        const std::string to = text(message.message.to);
+        const bool is_cut = when < time || barriers_.between(from, to) == scene::Barrier::cut;
+        return std::min(
+            ratio(time - message.sent, from.starts_with("broker") && to.starts_with("broker")
+                                           ? options_.live->between_brokers
+                                           : scenario.cluster.network.latency.first),
+            is_cut ? 0.5 : 1.0);
+    }
     const core::Duration hop = scenario.cluster.network.latency.first;
     const core::Duration flown = when - message.sent;
     const Flight* flight = moment_.flights.find(message.message.message);
@@ -149,30 +175,39 @@ double RecordedSource::progress(const MessageView& message, core::Instant when) 
     return std::min(ratio(flown, hop), waits_at);
 }
 
-std::string RecordedSource::label(RecordId record) const {
+std::string Source::label(RecordId record) const {
     return scene::numbered(labels_.of(record, view.names()));
 }
 
-std::string RecordedSource::record_name(RecordId record, std::string_view holder) const {
+std::string Source::record_name(RecordId record, std::string_view holder) const {
+    if (is_live) return say("Record {}", label(record));
     return fmt::format("{} @ {}", to_string(record, view.names()), holder);
 }
 
-std::string RecordedSource::condition(std::string_view id) const {
+std::string Source::condition(std::string_view id) const {
     const NodeView* known = node(id);
-    if (known == nullptr) return say("not started");
+    if (known == nullptr)
+        return !is_live            ? say("not started")
+               : id.contains("-v") ? say("restarting")
+                                   : say("starting");
     if (known->gave_up) return say("gave up");
     if (known->state == ProcessState::crashed)
         return known->power_lost ? say("no power") : say("crashed");
     if (known->state == ProcessState::stopped) return say("stopped");
     if (known->state == ProcessState::paused) return say("paused");
     if (is_isolated(id)) return say("isolated");
+    if (is_live && id.starts_with("broker") && (!known->registered || known->fenced))
+        return say("joining");
     return known->registered && known->fenced ? say("fenced") : "";
 }
 
-std::string RecordedSource::description(std::string_view id) const {
+std::string Source::description(std::string_view id) const {
     const NodeView* known = node(id);
     std::string words = condition(id);
-    if (known == nullptr) return words;
+    if (is_live && words.empty())
+        if (const auto role = options_.live->roles.find(id); role != options_.live->roles.end())
+            return role->second;
+    if (known == nullptr || is_live) return words;
     if (known->state != ProcessState::up)
         return say("{} at {}", words, scene::clock_text(known->since));
     if (words.empty()) words = say("up");
@@ -198,8 +233,20 @@ std::string RecordedSource::description(std::string_view id) const {
     return words;
 }
 
-std::string RecordedSource::zoom_entity(trace::Partition partition) const {
+std::string Source::zoom_entity(trace::Partition partition) const {
+    if (is_live) return fmt::format("partition:{}", partition.index);
     return options_.has_controls && !options_.tool ? "button:zoom:" + text(partition) : "";
+}
+
+std::string Source::card_entity(RecordId record, const std::string& usual,
+                                const std::string& place) const {
+    return is_live ? fmt::format("record:{}@{}", to_string(record, view.names()), place) : usual;
+}
+
+bool Source::is_ringed(RecordId record, bool is_harmed) const {
+    return is_live
+               ? emphasis.records.contains(record) && (is_harmed || !options_.live->is_about_harm)
+               : focus_.contains(record);
 }
 
 std::optional<int> min_in_sync_at(const scene::Moment& moment, const std::string& name) {
