@@ -298,7 +298,12 @@ QString Script::going(const QString& verb, const QString& rest) {
         window_.openLesson(rest);
     } else if (verb == u"seek"_s) {
         const std::optional<Place> place = parsePlace(rest);
-        if (!place || !goTo(workspace, *place))
+        SandboxPage* live = window_.sandbox();
+        if (live != nullptr && place && place->kind != Place::Kind::event)
+            live->seek((place->kind == Place::Kind::later ? live->sandboxScreen().status().now
+                                                          : core::Instant{}) +
+                       place->span);
+        else if (!place || !goTo(workspace, *place))
             return u"cannot seek to %1; use a time (3.2s, +10ms) or an event (#1234)"_s.arg(rest);
     } else if (verb == u"step"_s) {
         if (!workspace.isOpen()) return u"no scenario is open"_s;

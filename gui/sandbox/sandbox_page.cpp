@@ -128,6 +128,12 @@ void SandboxPage::advance(double seconds) {
     answer();
 }
 
+void SandboxPage::seek(core::Instant time) {
+    screen_.seek(time);
+    while (screen_.sandbox().is_catching_up()) screen_.advance(0);
+    refresh();
+}
+
 void SandboxPage::pressAt(const QString& entity, QPointF place) {
     const std::string id = fromQt(entity);
     const QRectF bounds = placeOf(id);

@@ -28,6 +28,7 @@ public:
     /// Time passes only by `advance`.
     void setManualTime(bool manual);
     void advance(double seconds);
+    void seek(core::Instant time);
     void press(std::string_view entity, double across = 0.5);
     void editSettings(const ui::Action& action);
     /// Writes the run as a scenario file, and says so or why not.

@@ -137,13 +137,23 @@ std::string step_text(const Narrator& tell, const Analysis& found, const Step& s
     const auto& [row, record] = chosen;
     if (row == nullptr)
         return scene::sentence_of(event, {words.names, tell.run.graph.index(), words.language});
+    // Each group reads a record for itself, and each side effect is its own work.
+    const auto task_of = [&](const trace::Event& one) {
+        const scenario::Client* client = tell.run.scenario.client(words.names.text(one.node));
+        const bool is_read = std::holds_alternative<trace::RecordPolled>(one.payload) ||
+                             std::holds_alternative<trace::RecordProcessed>(one.payload);
+        return is_read && client != nullptr && client->consumer
+                   ? std::string(client->consumer->group())
+                   : field(one, "effect", words.names).value_or("");
+    };
     const bool is_repeated =
         !row->again.english.empty() &&
         std::ranges::any_of(found.history.steps, [&](const auto& other) {
             // A record in a second topic has been forwarded, not repeated.
             return other.first < step.moment.place &&
                    other.second.moment.partition.topic == step.moment.partition.topic &&
-                   step_row(found, other.second, words.names) == chosen;
+                   step_row(found, other.second, words.names) == chosen &&
+                   task_of(other.second.moment.event) == task_of(event);
         });
     Arguments arguments{{"node", words.name(event.node)},
                         {"record", record ? to_string(*record, words.names) : ""},

@@ -63,6 +63,17 @@ Barriers::Barriers(const FaultMoment& moment) {
     }
 }
 
+bool Barriers::is_cut_off(std::string_view node) const {
+    const auto has = [&](const std::vector<std::string>& side) {
+        return std::ranges::contains(side, node);
+    };
+    return std::ranges::any_of(spans_, [&](const Span& span) {
+        return span.kind == Barrier::cut &&
+               ((has(span.from) && span.from.size() <= span.to.size()) ||
+                (has(span.to) && span.to.size() <= span.from.size()));
+    });
+}
+
 bool Barriers::is_isolated(std::string_view node) const { return has(isolated_, node); }
 
 Barrier Barriers::between(std::string_view from, std::string_view to) const {

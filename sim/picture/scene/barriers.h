@@ -18,6 +18,8 @@ public:
     /// What lies between two nodes in this direction.
     Barrier between(std::string_view from, std::string_view to) const;
     bool is_isolated(std::string_view node) const;
+    /// Whether it is on the smaller side of a cut.
+    bool is_cut_off(std::string_view node) const;
     /// Pairs that a fault names, even if they have no connection; each once.
     std::vector<std::pair<std::string, std::string>> pairs() const;
 

@@ -196,6 +196,8 @@ std::string Source::condition(std::string_view id) const {
     if (known->state == ProcessState::stopped) return say("stopped");
     if (known->state == ProcessState::paused) return say("paused");
     if (is_isolated(id)) return say("isolated");
+    // The sandbox draws no idle links, so it marks the nodes.
+    if (is_live && barriers_.is_cut_off(id)) return say("link cut");
     if (is_live && id.starts_with("broker") && (!known->registered || known->fenced))
         return say("joining");
     return known->registered && known->fenced ? say("fenced") : "";

@@ -61,6 +61,11 @@ TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
     EXPECT_GT(model().account().scores()[sim::Score::lost], 0) << "the sandbox is as it was left";
 }
 
+TEST_F(SandboxWindow, a_script_seeks_in_it_and_its_clock_is_translated) {
+    lines({"seek 30s", "expect Live, 30 s", "seek -10s", "expect 20 s", "key End", "key Ctrl+L",
+           "refuse Live"});
+}
+
 TEST_F(SandboxWindow, a_typed_value_is_sent) {
     lines({"click button:more", "click button:value", "type paid", "key Return",
            "click button:send:producer-1", "wait 1s"});

@@ -325,7 +325,9 @@ TEST_F(KeptWork, the_last_attempt_at_a_challenge_can_be_repeated_after_a_reload)
     EXPECT_EQ(part("lastAttempt"), Json::object());
     EXPECT_EQ(frame()["isMoving"], true);
     for (int second = 0; second < 40; ++second) frame(1);
-    EXPECT_THAT(frame().dump(), HasSubstr("billing crashed"));
+    const Json with_bar =
+        call("frame", {{"seconds", 0}, {"width", 1366}, {"height", 700}, {"barWidth", 1366}});
+    EXPECT_THAT(with_bar.dump(), HasSubstr("billing crashed"));
     EXPECT_EQ(moves()["actions"], first["actions"]);
 }
 

@@ -71,6 +71,10 @@ TimelineMark fault_mark(core::Instant time, std::string_view action, std::string
                                      {"hold", Icon::pause, msg("Message held")},
                                      {"lose", Icon::drop_response, msg("Message dropped")}};
     const Face* face = std::ranges::find(faces, action, &Face::action);
+    if (action.starts_with("disk.") && !is_on_purpose(action))
+        return {.time = time,
+                .icon = Icon::close,
+                .label = std::string(msg("Disk fault").in(language))};
     if (face == std::end(faces)) return {.time = time};
     return {.time = time, .icon = face->icon, .label = Speech(language)(face->label, target)};
 }

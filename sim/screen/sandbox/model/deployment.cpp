@@ -90,6 +90,11 @@ Deployment::Deployment(const Script& script, core::Instant until)
         if (step.time <= until) apply(step);
 }
 
+bool Deployment::waits_for_acks(std::string_view producer) const {
+    const auto client = std::ranges::find(clients_, producer, &DeclaredClient::node);
+    return client == clients_.end() || client->settings.acks != Acks::none;
+}
+
 Setup Deployment::setup() const {
     Setup setup{.brokers = brokers_, .topics = {}, .controllers = controllers_, .others = others_};
     for (const Topic& topic : topics_) {

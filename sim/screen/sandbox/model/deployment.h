@@ -104,6 +104,8 @@ public:
     /// Why that scenario cannot run. Only an `Inject` or one of `Setup::others` can be the cause.
     std::optional<std::string> mistake() const;
 
+    /// False if it has acks=0.
+    bool waits_for_acks(std::string_view producer) const;
     bool is_share_consumer(std::string_view node) const;
 
 private:

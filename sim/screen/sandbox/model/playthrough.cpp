@@ -30,8 +30,12 @@ Playthrough::Playthrough(std::string_view text) : Playthrough(recording_of(text)
 
 Playthrough::Playthrough(const std::shared_ptr<Recording>& open) : Playhead(open), open_(*open) {}
 
+bool Playthrough::run_ahead(core::Instant time, std::uint64_t events) {
+    return open_.open_run().run_until(time, events);
+}
+
 bool Playthrough::go_to(core::Instant time, std::uint64_t events) {
-    if (!open_.open_run().run_until(time, events)) return false;
+    if (!run_ahead(time, events)) return false;
     move_to(time);
     return true;
 }
@@ -57,16 +61,35 @@ void Playthrough::let_account_lag(bool may_lag) {
     if (std::exchange(may_lag_, may_lag) && !may_lag) on_reaching(time());
 }
 
-const LiveAccount& Playthrough::account(const std::set<std::string>& removed_groups) const {
-    if (!scores_ || removed_groups != removed_groups_) {
-        account_.reset();
-        removed_groups_ = removed_groups;
-        scores_.emplace(open_.records(), open_.report().account, open_.open_run().last_event(),
-                        removed_groups);
+/// Those that the run has, and whose first member starts after the cursor.
+std::set<std::string> Playthrough::later_groups() const {
+    std::set<std::string> later;
+    std::set<std::string> started;
+    if (time() >= open_.end()) return later;
+    for (const scenario::Client& client : open_.scenario().clients) {
+        if (!client.consumer) continue;
+        const NodeView* known = node(client.id);
+        const bool has_started = known != nullptr && known->state != ProcessState::unknown;
+        (has_started ? started : later).emplace(client.consumer->group());
     }
-    if (!account_ || account_->event() != view().last_event())
-        account_.emplace(open_, *scores_, view());
-    return *account_;
+    std::erase_if(later, [&](const std::string& group) { return started.contains(group); });
+    return later;
+}
+
+const LiveAccount& Playthrough::account(const std::set<std::string>& removed_groups) const {
+    if (scores_ && account_ && account_->event() == view().last_event() &&
+        removed_groups == removed_groups_)
+        return *account_;
+    removed_groups_ = removed_groups;
+    std::set<std::string> absent = later_groups();
+    absent.insert(removed_groups.begin(), removed_groups.end());
+    if (!scores_ || absent != absent_groups_) {
+        account_.reset();
+        absent_groups_ = std::move(absent);
+        scores_.emplace(open_.records(), open_.report().account, open_.open_run().last_event(),
+                        absent_groups_);
+    }
+    return account_.emplace(open_, *scores_, view());
 }
 
 bool Playthrough::is_acked(RecordId record) const {

@@ -22,6 +22,8 @@ public:
     /// Puts the cursor there, unless that takes more than about `events` new events. True if it
     /// got there.
     bool go_to(core::Instant time, std::uint64_t events = UINT64_MAX);
+    /// The same without moving the cursor.
+    bool run_ahead(core::Instant time, std::uint64_t events);
     /// Carries out an entry of `faults` at `time`, where the cursor then is. Pre: the run has not
     /// got there yet.
     void add_fault(core::Instant time, std::string_view entry);
@@ -44,12 +46,14 @@ public:
 
 private:
     explicit Playthrough(const std::shared_ptr<Recording>& open);
+    std::set<std::string> later_groups() const;
     void on_reaching(core::Instant time) override;
 
     Recording& open_;
     bool may_lag_ = false;
     mutable std::optional<RunScores> scores_;
-    mutable std::set<std::string> removed_groups_;  // that `scores_` was made for
+    mutable std::set<std::string> absent_groups_;   // for which nobody waits in `scores_`
+    mutable std::set<std::string> removed_groups_;  // that `account_` was made for
     mutable std::optional<LiveAccount> account_;
 };
 

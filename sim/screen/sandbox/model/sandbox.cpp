@@ -48,7 +48,9 @@ void Sandbox::replay() {
 }
 
 void Sandbox::continue_replay() {
-    if (!replay_->go_to(state_.now, events_per_slice)) return;
+    // The timeline has marks for all that has been played.
+    if (!replay_->run_ahead(state_.live, events_per_slice)) return;
+    replay_->go_to(state_.now);
     if (replay_ != run_) replay_->take_over(*run_);
     run_ = std::exchange(replay_, nullptr);
     played_ = state_.script;
@@ -56,8 +58,8 @@ void Sandbox::continue_replay() {
 }
 
 double Sandbox::progress() const {
-    if (!replay_ || state_.now.ns <= 0) return 1;
-    return static_cast<double>(replay_->recording().end().ns) / static_cast<double>(state_.now.ns);
+    if (!replay_ || state_.live.ns <= 0) return 1;
+    return static_cast<double>(replay_->recording().end().ns) / static_cast<double>(state_.live.ns);
 }
 
 void Sandbox::advance(double seconds) {

@@ -36,8 +36,10 @@ std::string whereabouts(const Pad& pad, RecordId id) {
                                   ? pad.say("It is at offset {} of {}.", record.offset.value,
                                             fmt::format("{}/{}", record.topic, record.partition))
                                   : pad.say("It is not in the leader's log.");
-    const std::string ack =
-        pad.run.is_acked(id) ? pad.say("It was acked") : pad.say("It has no ack");
+    const std::string ack = !pad.sandbox.deployment().waits_for_acks(pad.source.text(id.client))
+                                ? pad.say("Its producer does not wait for acks")
+                            : pad.run.is_acked(id) ? pad.say("It was acked")
+                                                   : pad.say("It has no ack");
     if (!record.is_processed) return pad.say("{} {}, and it has not been processed.", place, ack);
     return term == Score::waiting
                ? pad.say("{} {}, and not every group has processed it.", place, ack)

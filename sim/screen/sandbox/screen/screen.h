@@ -46,6 +46,7 @@ public:
     /// `button:redo`, `button:slower`, `button:faster`, `button:start`, `button:live`,
     /// `button:real-time`, `button:cancel`. `across` is where in the entity, from 0 to 1.
     Request press(std::string_view entity, double across = 0.5);
+    void seek(core::Instant time);
     Status status() const;
     Menu menu(std::string_view language) const;
     /// An ordinary scenario with everything that the user has done.
@@ -101,7 +102,6 @@ private:
     ShownRecord about_cause_of(const Harm& harm) const;
     void try_fix();
     void follow_baseline();
-    void seek(core::Instant time);
     /// The run is another one now, or it has gone back.
     void forget_subject();
     void notice_harm();

@@ -26,7 +26,11 @@ scene::TimelineState Screen::timeline(std::string_view language) const {
     while (end <= state.horizon) end.ns += end.ns / 2;
     state.end = end;
     state.clock = clock_text(state.cursor);
-    if (state.cursor == state.horizon) state.clock = Speech(language)("Live, {}", state.clock);
+    const Speech say(language);
+    if (state.cursor == state.horizon) state.clock = say("Live, {}", state.clock);
+    // After a replay, the user's faults are among the scenario's own.
+    for (scene::TimelineMark& mark : state.marks)
+        if (mark.kind == scene::MarkKind::fault) mark.kind = scene::MarkKind::edit;
     return state;
 }
 

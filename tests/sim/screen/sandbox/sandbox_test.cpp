@@ -239,6 +239,13 @@ TEST_F(SandboxTest, an_action_after_a_rewind_replaces_the_future) {
     EXPECT_TRUE(run().is_running("broker-1"));
 }
 
+TEST_F(SandboxTest, a_record_that_was_sent_with_acks_0_is_never_called_acked) {
+    press({"button:acks:0"});
+    wait(20);
+    press({"button:score:processed"});
+    EXPECT_THAT(described("mark:callout"), HasSubstr("does not wait for acks, and it has been"));
+}
+
 TEST_F(SandboxTest, a_rewind_shows_the_score_and_the_picture_of_that_moment) {
     crash_a_leader_with_an_unreplicated_record();
     press({"button:play"});
@@ -250,6 +257,41 @@ TEST_F(SandboxTest, a_rewind_shows_the_score_and_the_picture_of_that_moment) {
     EXPECT_EQ(history_of(run()), before);
     EXPECT_EQ(screen.sandbox().account().scores().counts, scores.counts);
     EXPECT_THAT(texts(), Not(HasSubstr("acked, but lost")));
+}
+
+TEST_F(SandboxTest, after_a_rewind_no_record_waits_for_a_group_that_comes_later) {
+    wait(10);
+    const sim::Scores before = screen.sandbox().account().scores();
+    press({"button:groups:+"});
+    wait(5);
+    screen.seek(Sandbox::opening + core::seconds(10));
+    EXPECT_GT(processed(), 0);
+    EXPECT_EQ(screen.sandbox().account().scores().counts, before.counts);
+}
+
+TEST_F(SandboxTest, the_timeline_has_the_later_faults_again_after_an_undo) {
+    wait(10);
+    press({"button:crash", "node:broker-1"});
+    wait(2);
+    press({"button:rewind", "button:pause", "node:broker-2"});
+    EXPECT_THAT(texts(), Not(HasSubstr("broker-1 crashed")));
+    press({"button:undo"});
+    EXPECT_THAT(texts(), HasSubstr("broker-1 crashed"));
+}
+
+TEST_F(SandboxTest, every_reordering_has_its_cause_and_another_group_repeats_nothing) {
+    press({"button:partitions:+"});
+    wait(20);
+    press({"button:groups:+"});
+    wait(35);
+    ASSERT_GT(score("out-of-order"), 2);
+    for (int i = 0; i < 3; ++i) {
+        press({"button:score:out-of-order", "button:explain"});
+        answer();
+        EXPECT_THAT(texts(),
+                    testing::AllOf(HasSubstr(" overtook #"), HasSubstr("different partitions"),
+                                   Not(HasSubstr(" again"))));
+    }
 }
 
 TEST_F(SandboxTest, break_it_plays_a_loss_under_acks_1) {
