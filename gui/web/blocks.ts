@@ -200,12 +200,12 @@ export class BlockView {
       const base = block.value ?? ''
       const typed = typedSetting.get()
       if (isNew) field.dataset.sent = base
-      if (typed?.id === id && typed.base === base && field.value !== typed.text) {
+      if (typed?.address === location.hash && typed.id === id && typed.base === base && field.value !== typed.text) {
         // It has survived a reload. With the focus, it is applied like any other typing.
         field.value = typed.text
         field.focus()
       }
-      field.oninput = () => typedSetting.set({ id, base, text: field.value })
+      field.oninput = () => typedSetting.set({ address: location.hash, id, base, text: field.value })
       field.onchange = commit
       field.onblur = () => { if (field.isConnected && document.hasFocus()) commit() }
     }

@@ -60,13 +60,13 @@ export class EditPanel {
    */
   show(text: string, title: string): void {
     this.title = title
-    // Its actions may have changed.
+    if (!this.element.hidden) void this.settings.refresh()
+    // Its actions or its variant may have changed.
     if (text === this.text) return this.check()
     const keepsTyping = this.hasDraft && this.hasTyped(text)
     this.sent = ''
     if (keepsTyping) storeDraft(this.text, this.text)
     this.text = text
-    if (!this.element.hidden) void this.settings.refresh()
     if (keepsTyping) return this.noteTyping(this.typed)
     clearTimeout(this.pause)
     this.noteTyping(keptDraft(text) ?? text)

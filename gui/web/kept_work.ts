@@ -73,7 +73,9 @@ export function storeDocument(place: Place, title: string, before?: Place): void
   const own = (one?: Place) => one?.subject ?? one?.text ?? one?.sandbox
   const entry = place.subject ? { text: place.subject, variant: place.subjectVariant } : place
   const others = keptDocuments().filter(one => own(one) !== own(before) && own(one) !== own(place))
-  storeList(documentKey, [{ ...entry, continues: title, changedAt: Date.now() }, ...others])
+  // After a reload, a minimized run does not know the title of the user's document.
+  const earlier = place.subject ? keptDocuments().find(one => own(one) === own(before)) : undefined
+  storeList(documentKey, [{ ...entry, continues: earlier?.continues ?? title, changedAt: Date.now() }, ...others])
 }
 
 interface Draft { base: string, text: string, title?: string, changedAt?: number }
@@ -122,5 +124,5 @@ function tabValue<Value>(key: string) {
 export const auditFiles = tabValue<AuditFile[]>('brokerscope.audit')
 /** The value of each choice, by its verb. */
 export const auditChoices = tabValue<Record<string, unknown>>('brokerscope.audit-choices')
-/** What was typed over the value `base` of a setting, and not applied. */
-export const typedSetting = tabValue<{ id: string, base: string, text: string }>('brokerscope.setting')
+/** What was typed over the value `base` of a setting at that address, and not applied. */
+export const typedSetting = tabValue<{ address: string, id: string, base: string, text: string }>('brokerscope.setting')

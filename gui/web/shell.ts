@@ -140,6 +140,10 @@ export class Shell implements App {
     const isChange = Boolean(before?.sandbox) && place.sandbox !== before?.sandbox
     this.place = place
     if (!place.sandbox) return
+    // An action after a rewind replaces the later ones, and Undo does not outlast a reload.
+    if (isChange && before && Number(before.at) < Number(before.live) && Number(place.live) < Number(before.live)) {
+      storeDocument({ ...before, at: before.live }, say('The sandbox before a rewind'))
+    }
     // A reload must keep a change to a link's sandbox. That becomes the user's own only if they
     // have none. Otherwise the address and the library hold it.
     if (isChange && this.fragment !== '#sandbox' && this.fragment === location.hash) {

@@ -5,6 +5,7 @@
 #include "sim/screen/document/completion.h"
 #include "sim/screen/document/draft_page.h"
 #include "sim/screen/document/saved_moment.h"
+#include "sim/screen/document/text_edits.h"
 #include "sim/screen/results/differences_page.h"
 
 #include <algorithm>
@@ -140,8 +141,11 @@ std::optional<Reply> DocumentCommands::command(std::string_view name, const Json
     if (name == "save" && request.at("kind") == "scenario" && !screen_.recording()->was_served()) {
         const Recording& run = *screen_.recording();
         const Position at = screen_.playhead().position();
-        const std::string text =
-            with_moment(portable_text(), run, at.time, at.event, screen_.viewer().layer_choices());
+        std::string text = portable_text();
+        // A file with a lesson opens as that lesson, which is about the run without the edits.
+        if (has_key(text, "lesson"))
+            text = with_setting_in_text(text, "lesson=null").value_or(text);
+        text = with_moment(text, run, at.time, at.event, screen_.viewer().layer_choices());
         return Json{{"download", {{"name", run.scenario().id + ".yaml"}, {"text", text}}}};
     }
     if (name == "prolong" && !screen_.recording()->was_served()) {

@@ -59,6 +59,20 @@ await runTests(site, {
       assert.equal(await acks.inputValue(), 'all')
     }),
 
+  'the sandbox that an action after a rewind has replaced is in the library': () =>
+    site.visit('', laptop, async page => {
+      await press(page, 'button:consumers:+')
+      await entity(page, 'node:consumer-2').waitFor()
+      await page.keyboard.press('Home')
+      await entity(page, 'node:consumer-2').waitFor({ state: 'detached' })
+      await press(page, 'button:brokers:+')
+      await entity(page, 'node:broker-3').waitFor()
+      await page.reload()
+      await page.getByRole('link', { name: 'Library' }).click()
+      await button(page, 'Continue: The sandbox before a rewind').click()
+      await entity(page, 'node:consumer-2').waitFor()
+    }),
+
   'the choices of an audit survive a reload': () =>
     site.visit('#audit', laptop, async page => {
       await page.getByLabel('Faults').selectOption({ index: 1 })

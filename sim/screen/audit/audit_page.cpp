@@ -78,6 +78,10 @@ Block AuditPage::describe(std::optional<double> done, const Speech& say) const {
     }
     if (outcome_)
         add_report(page, *outcome_, say);
+    else if (outcome_.error().empty() && was_started_ && !done)
+        page.add_text(
+            say("There is no report for these files and choices yet. Run the audit again."),
+            Tone::quiet, "auditOutdated");
     else
         page.add_text(outcome_.error(), Tone::mistake, "auditError");
     return page;
@@ -114,6 +118,8 @@ bool AuditPage::perform(const Action& action, const Speech& say) {
     return true;
 }
 
+void AuditPage::outdate() { outcome_ = std::unexpected(std::string()); }
+
 void AuditPage::set_files(Files files) {
     const auto is_same = [](const config_files::Source& a, const config_files::Source& b) {
         return a.path == b.path && a.bytes == b.bytes;
@@ -141,6 +147,7 @@ void AuditPage::append(config_files::Source file, const Speech& say) {
 std::function<AuditPage::Outcome(const AuditPage::Progress&)> AuditPage::start(int workers,
                                                                                const Speech& say) {
     outdate();
+    was_started_ = true;
     Files given;
     for (config_files::Source file : files_) {
         if (std::ranges::contains(given, file.path, &config_files::Source::path))

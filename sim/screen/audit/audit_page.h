@@ -45,10 +45,11 @@ public:
 
 private:
     void append(config_files::Source file, const Speech& say);
-    void outdate() { outcome_ = std::unexpected(std::string()); }
+    void outdate();
 
     Files files_{{"producer.properties", ""}};
     Files removed_;
+    bool was_started_ = false;  // then a missing report needs a reason
     bool has_all_faults_ = false;
     std::size_t client_ = 0;
     Outcome outcome_ = std::unexpected(std::string());

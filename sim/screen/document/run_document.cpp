@@ -213,10 +213,11 @@ RunDocument prolonged(const RunDocument* document, const std::string& longer) {
 }
 
 std::string portable_text(const RunDocument* document, const Recording& run) {
-    // Lessons are about the run without the actions.
-    const bool is_plain = document != nullptr && !has_key(document->text, "include") &&
-                          !has_key(document->text, "lesson");
-    const auto text = is_plain ? saved_text(*document, run, document->name()) : std::nullopt;
+    if (document == nullptr || has_key(document->text, "include")) return run.save();
+    auto text = saved_text(*document, run, document->name());
+    // A lesson is about the run without the actions.
+    if (text && *text != document->text && has_key(*text, "lesson"))
+        text = with_setting_in_text(*text, "lesson=null");
     return text ? *text : run.save();
 }
 

@@ -177,6 +177,7 @@ TEST_F(KeptWork, an_audit_has_a_report_only_for_the_files_and_options_on_its_pag
         EXPECT_TRUE(has_report({{"do", "start-search"}}));
         EXPECT_TRUE(has_report(Json::object()));
         EXPECT_FALSE(has_report(change)) << change;
+        EXPECT_THAT(call("audit").dump(), HasSubstr("Run the audit again"));
     }
 }
 
@@ -201,6 +202,21 @@ TEST_F(KeptWork, undo_leads_back_from_another_variant_to_the_edits) {
     EXPECT_EQ(run()["variant"], "");
     call("press", {{"entity", "button:undo"}});
     EXPECT_EQ(text(), text_of("var.yaml"));
+}
+
+TEST_F(KeptWork, a_library_scenario_with_a_lesson_keeps_its_comments_and_variants) {
+    open({{"scenario", "dup-lost-response"}});
+    const std::string typed = "# TICKET-42\n" + text();
+    ASSERT_THAT(typed, HasSubstr("\nlesson:"));
+    call("edit", {{"text", typed}});
+    reload();
+    EXPECT_EQ(text(), typed);
+    for (const char* entity : {"button:crash", "node:broker-1"})
+        call("press", {{"entity", entity}});
+    reload();
+    EXPECT_THAT(text(), testing::AllOf(HasSubstr("# TICKET-42"), HasSubstr("crash: broker-1"),
+                                       Not(HasSubstr("\nlesson:"))));
+    EXPECT_FALSE(run()["variants"].empty());
 }
 
 TEST_F(KeptWork, a_setting_in_a_variant_changes_only_that_variant) {
