@@ -93,11 +93,8 @@ void draw_live(Pad& pad, Size size, const Options& options) {
                        {"zoom-out", pad.say("All partitions")});
     }
     draw_headline(pad, {side, 0, area.width, headline}, options, {}, {});
-    if (!options.is_menu_open) return;
-    // On a phone, the button that opens it is below the board.
-    const double end =
-        draw_layer_menu(pad, is_upright ? Rect{side, area.bottom() + 8, area.width, 0} : area);
-    if (is_upright) pad.list.size.height = end;
+    // On a phone, it would be too far from its button, so the sandbox draws it there.
+    if (options.is_menu_open && !is_upright) draw_layer_menu(pad, area);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // The viewer's stage and transport bar, with the sandbox's controls around them. See screen.h.
 
 #include "sim/picture/scene/side_by_side.h"
+#include "sim/picture/stage/close_ups/close_ups.h"
 #include "sim/picture/stage/headline.h"
 #include "sim/screen/sandbox/screen/callout.h"
 #include "sim/screen/sandbox/screen/pad.h"
@@ -100,7 +101,10 @@ scene::DrawList Screen::draw_upright(const scene::Theme& theme, std::string_view
     }
     rest.y = draw_stage(pad, rest.y, 0, is_animated);
     rest.y = draw_topics(pad, rest) + 8;
-    list.size.height = stack_settings(pad, rest);
+    rest.y = stack_settings(pad, rest);
+    if (stage::Pad marks(list, theme, pad.source); pad.staging.is_menu_open)
+        rest.y = stage::draw_layer_menu(marks, rest) + 8;
+    list.size.height = rest.y;
     return scene::scaled(std::move(list), factor);
 }
 

@@ -146,6 +146,13 @@ TEST_F(SandboxPicture, the_lost_record_its_callout_and_play_are_in_view_at_every
     for (const sim::scene::Item& item : laptop.items) EXPECT_GE(item.style.size, 14) << item.text;
 }
 
+TEST_F(SandboxPicture, a_phone_opens_the_layers_next_to_their_button) {
+    press({"button:more", "button:layers"});
+    const sim::scene::DrawList list = screen.draw_upright(sim::scene::light_theme(), "en", 390);
+    EXPECT_NEAR(list.find("mark:layers")->bounds.y, list.find("button:layers")->bounds.bottom(),
+                80);
+}
+
 TEST_F(SandboxPicture, presenter_mode_enlarges_the_records) {
     const auto card_height = [&] {
         const auto list = screen.draw(sim::scene::light_theme(), "en", {1920, 1034});
