@@ -69,6 +69,8 @@ export class EditPanel {
     this.text = text
     if (keepsTyping) return this.noteTyping(this.typed)
     clearTimeout(this.pause)
+    // Its mistakes and its buttons are about the text that was here before.
+    this.status.show({ kind: 'column' })
     this.noteTyping(keptDraft(text) ?? text)
     this.editor?.show(this.typed)
     if (this.hasDraft) this.openDraft().catch(this.app.report)

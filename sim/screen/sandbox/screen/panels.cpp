@@ -92,6 +92,7 @@ double draw_topics(Pad& pad, Rect area) {
     const std::vector<Topic>& topics = pad.sandbox.deployment().topics();
     if (topics.size() == 1) return area.y;
     std::vector<Button> tabs;
+    tabs.reserve(topics.size());
     for (const Topic& topic : topics)
         tabs.push_back({.id = fmt::format("topic:{}", tabs.size()),
                         .text = topic.name,
