@@ -114,8 +114,6 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
     nestMenus();
     top_->fill();
     connect(pages_, &QStackedWidget::currentChanged, this, &MainWindow::showPage);
-    connect(top_, &TopBar::searchWanted, this,
-            [this](const QString& text) { showStartPage(text); });
 
     pulse_.setInterval(50);
     connect(&pulse_, &QTimer::timeout, this, [this] {
@@ -190,7 +188,7 @@ void MainWindow::layOut() {
     makePanels();
     across_ = new QSplitter(Qt::Horizontal, this);
     across_->setHandleWidth(1);
-    for (QWidget* part : std::initializer_list<QWidget*>{editor_, makeMiddle(), side_})
+    for (QWidget* part : std::initializer_list<QWidget*>{editor_, world_, side_})
         across_->addWidget(part);
     editor_->hide();
     across_->setStretchFactor(1, 1);

@@ -3,9 +3,8 @@
 //
 //   tabs · title · variant                  search  edit  share  menu
 //   editor │ stage                              │ problems, inspector, follow
-//          │ tracks                             │
 //   lesson (caption, question), while there is one
-//   ◀ ▶ ── timeline ── pace
+//   ◀ ▶ ── timeline and tracks ── pace
 //   events, verdict, search (closed at first)
 //
 // In the presenter's layout only one picture, the lesson and the timeline are there; the rest comes
@@ -48,7 +47,6 @@ class ServeBar;
 class SandboxPage;
 class PageView;
 class TopBar;
-class TracksPanel;
 class VerdictPanel;
 
 /// When a command can be used, and whether it is on.
@@ -142,8 +140,6 @@ private:
     void connectActing();
     void connectComparison();
     void connectProblems();
-    /// The stage, and the tracks below it.
-    QWidget* makeMiddle();
     void fitTracks();
     void connectDocuments();
     bool isDocument() const;
@@ -224,7 +220,6 @@ private:
     QStackedWidget* pages_;
     TopBar* top_ = nullptr;
     WorldPanel* world_ = nullptr;
-    TracksPanel* tracks_ = nullptr;
     bool wants_tracks_ = true;
     TimelinePanel* timeline_ = nullptr;
     Editing* editing_ = nullptr;

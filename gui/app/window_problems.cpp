@@ -6,38 +6,26 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/comparison.h"
 #include "gui/panels/results/problems_panel.h"
+#include "gui/panels/results/search_panel.h"
 #include "gui/panels/results/verdict_panel.h"
-#include "gui/panels/tracks_panel.h"
+#include "gui/panels/timeline_panel.h"
 #include "sim/screen/problems/problem_words.h"
 
 #include <QTabWidget>
-#include <QVBoxLayout>
 
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
 
-QWidget* MainWindow::makeMiddle() {
-    auto* middle = new QWidget(this);
-    tracks_ = new TracksPanel(workspace_, middle);
-    tracks_->hide();
-    auto* rows = new QVBoxLayout(middle);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(0);
-    rows->addWidget(world_, 1);
-    rows->addWidget(tracks_);
-    connect(world_, &WorldPanel::restaged, this,
-            [this] { tracks_->setPartition(workspace_.viewer().staging().zoom); });
-    return middle;
-}
-
 /// They show the future, and take height that a small window, a second stage or a table needs.
 void MainWindow::fitTracks() {
     constexpr int roomy = 720;
-    tracks_->setVisible(wants_tracks_ && height() >= roomy && showsResults(workspace_) &&
-                        !lesson_->active() && !workspace_.actsElsewhere() &&
-                        !workspace_.presenter() && !comparison_->comparing() &&
-                        bottom_->isHidden());
+    const bool has_room = wants_tracks_ && height() >= roomy && showsResults(workspace_) &&
+                          !lesson_->active() && !workspace_.actsElsewhere() &&
+                          !workspace_.presenter() && !comparison_->comparing() &&
+                          bottom_->isHidden();
+    timeline_->showTracks(has_room ? std::optional(workspace_.viewer().staging().zoom)
+                                   : std::nullopt);
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {
@@ -53,6 +41,12 @@ void MainWindow::connectProblems() {
         },
         {.enabled = [this] { return open() && !lesson_->active(); },
          .checked = [this] { return wants_tracks_; }});
+    connect(world_, &WorldPanel::restaged, this, &MainWindow::fitTracks);
+    connect(timeline_, &TimelinePanel::faultEndMoved, editing_, [this](const sim::MovedEnd& moved) {
+        const auto changed = with_fault_length(editing_->draft(), moved.faults, moved.length);
+        if (!changed) return say(toQt(changed.error()));
+        editing_->change(*changed, scenario::to_string(moved.length));
+    });
     connect(problems_, &ProblemsPanel::listed, this, [this] {
         const sim::Problems* found = problems_->problems();
         QString title = workspace_.say("Problems");
@@ -64,6 +58,9 @@ void MainWindow::connectProblems() {
         fitTracks();
     });
     connect(problems_, &ProblemsPanel::stagingWanted, world_, &WorldPanel::restage);
+    connect(problems_, &ProblemsPanel::stagingWanted, search_, [this] {
+        if (const sim::Problems* found = problems_->problems()) search_->startFrom(found->checks());
+    });
     connect(problems_, &ProblemsPanel::comparisonWanted, comparison_, &Comparison::withRun);
     connect(problems_, &ProblemsPanel::explanationWanted, this, [this](const QString& check) {
         showBottom(Bottom::verdict);

@@ -45,7 +45,9 @@ void MainWindow::makeSandbox() {
     pages_->addWidget(both);
     connect(sandbox_, &SandboxPage::changed, sandbox_settings_, &PageView::refresh);
     connect(sandbox_, &SandboxPage::changed, this, &MainWindow::showPage);
-    connect(sandbox_, &SandboxPage::searchWanted, top_, &TopBar::focusSearch);
+    connect(sandbox_, &SandboxPage::searchWanted, this, [this] { showStartPage(QString()); });
+    connect(sandbox_, &SandboxPage::lessonWanted, commands_.find(u"next-lesson"_s),
+            &QAction::trigger);
     connect(sandbox_, &SandboxPage::problemsWanted, this, [this](const sim::sandbox::Focus& focus) {
         asDocument([this, focus] {
             workspace_.playback()->seek(focus.time);

@@ -29,7 +29,6 @@ QAccessible::Role roleOf(scene::EntityKind kind) {
         case scene::EntityKind::record:
         case scene::EntityKind::event: return QAccessible::ListItem;
         case scene::EntityKind::partition:
-        case scene::EntityKind::branch: return QAccessible::PageTab;
         case scene::EntityKind::time: return QAccessible::Slider;
         case scene::EntityKind::button: return QAccessible::Button;
     }

@@ -36,7 +36,8 @@ QPushButton:default { background: {panel}; color: {ink}; font-weight: normal; }
 QPushButton:default:hover { background: {hover}; }
 QPushButton[tone="flat"]:!focus, QPushButton[tone="link"]:!focus { border-color: transparent; }
 QPushButton[tone="flat"] { background: transparent; color: {quiet}; }
-QPushButton[tone="link"] { color: {accent}; padding: 2px 8px; text-align: left; }
+QPushButton[tone="link"]
+    { background: transparent; color: {accent}; padding: 2px 8px; text-align: left; }
 QPushButton[tone="primary"] { font-weight: bold; }
 QPushButton[tone="primary"]:enabled, QPushButton[tone="primary"]:default:hover
     { background: {ink}; color: {panel}; }

@@ -1,7 +1,7 @@
 brokerscope_library(gui/panels QT
     SOURCES acting.cpp bytes_panel.cpp commands.cpp comparison.cpp dialogs.cpp
             drag_bin.cpp inspection_panel.h serve_bar.cpp
-            timeline_panel.cpp top_bar.cpp tracks_panel.cpp world_panel.cpp results/problems_panel.cpp
+            timeline_panel.cpp top_bar.cpp world_panel.cpp results/problems_panel.cpp
             results/search_panel.cpp
             results/verdict_panel.cpp
     DEPENDS gui/widgets gui/page gui/canvas gui/engine sim/session/inspect sim/screen/actions

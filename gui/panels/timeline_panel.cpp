@@ -6,6 +6,7 @@
 #include "gui/widgets/prompts.h"
 #include "gui/widgets/style.h"
 #include "sim/picture/scene/cards.h"
+#include "sim/screen/playback/run_tracks.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -38,25 +39,51 @@ TimelinePanel::TimelinePanel(Workspace& workspace, Commands& commands, QWidget* 
     connect(canvas_, &Canvas::dropped, this, [this](const QString& entity, QPointF place) {
         if (entity.startsWith(u"button:"_s) && canvas_->placeOf(fromQt(entity)).contains(place))
             press(entity, place);
+        if (!workspace_.isOpen() || !axis_.drag(fromQt(entity), across(place))) return;
+        if (const auto moved = axis_.drop(state())) Q_EMIT faultEndMoved(*moved);
+        canvas_->refresh();
+    });
+    connect(canvas_, &Canvas::dragCancelled, this, [this] {
+        axis_.cancel_drag();
+        canvas_->refresh();
+    });
+    connect(canvas_, &Canvas::wheeled, this, [this](double steps) {
+        press(steps > 0 ? u"button:axis:+"_s : u"button:axis:-"_s, {});
     });
     for (const auto signal : {&Canvas::dragStarted, &Canvas::dragged})
         connect(canvas_, signal, this, [this](const QString& entity, QPointF place) {
             if (entity == u"time"_s || entity.startsWith(u"event:"_s)) press(u"time"_s, place);
+            if (axis_.drag(fromQt(entity), across(place))) canvas_->refresh();
         });
-    connect(&workspace_, &Workspace::moved, this, &TimelinePanel::noteCursor);
     connect(&workspace_, &Workspace::pictureChanged, canvas_, &Canvas::refresh);
     connect(&workspace_, &Workspace::playingChanged, canvas_, &Canvas::refresh);
-    for (const auto signal : {&Workspace::opened, &Workspace::languageChanged})
-        connect(&workspace_, signal, this, [this] { marks_ = {}; });
-    for (const auto signal : {&Workspace::branchesChanged, &Workspace::themeChanged})
-        connect(&workspace_, signal, this, &TimelinePanel::fitHeight);
+    connect(&workspace_, &Workspace::opened, this, [this] { axis_ = {}; });
+    connect(&workspace_, &Workspace::languageChanged, this, [this] { marked_.reset(); });
+    for (const auto signal : {&Workspace::branchesChanged, &Workspace::languageChanged})
+        connect(&workspace_, signal, this, &TimelinePanel::measureTracks);
+    connect(&workspace_, &Workspace::themeChanged, this, &TimelinePanel::fitHeight);
     fitHeight();
 }
 
-/// In a low window, the stage needs the height.
-int TimelinePanel::rows() const {
-    const int most = acting_ ? 1 : window()->height() < 900 ? 2 : 4;
-    return std::clamp(static_cast<int>(workspace_.branches().size()), 1, most);
+void TimelinePanel::showTracks(std::optional<std::string> partition) {
+    if (partition == tracked_) return;
+    tracked_ = std::move(partition);
+    measureTracks();
+}
+
+void TimelinePanel::measureTracks() {
+    workspace_.engine().cancel(std::exchange(job_, 0));
+    const auto show = [this](std::vector<sim::scene::Track> made) {
+        tracks_ = std::move(made);
+        fitHeight();
+    };
+    if (!tracked_ || !workspace_.isOpen()) return show({});
+    job_ = workspace_.engine().post(
+        [run = workspace_.sharedRecording(), partition = *tracked_,
+         language = workspace_.language()](const JobControl&) {
+            return sim::tracks_of(*run, partition, language);
+        },
+        show);
 }
 
 double TimelinePanel::scale() const {
@@ -67,13 +94,9 @@ double TimelinePanel::scale() const {
 
 void TimelinePanel::fitHeight() {
     canvas_->setFixedHeight(
-        qRound(sim::stage::transport_height(window()->width(), rows()) * scale()));
+        qRound(sim::stage::transport_height(window()->width(), tracks_.size()) * scale()));
     canvas_->setRing(accentOf(workspace_.theme()));
     canvas_->refresh();
-}
-
-void TimelinePanel::setActing(bool acting) {
-    if (std::exchange(acting_, acting) != acting) fitHeight();
 }
 
 bool TimelinePanel::eventFilter(QObject* watched, QEvent* event) {
@@ -100,40 +123,41 @@ void TimelinePanel::press(const QString& entity, QPointF place) {
     if (entity == u"button:play"_s || entity == u"button:undo"_s || entity == u"button:sandbox"_s)
         return commands_.find(entity.section(u':', 1))->trigger();
     if (entity == u"button:branches"_s) return listBranches();
-    if (entity.startsWith(u"branch:"_s))
-        return workspace_.goToBranch(entity.section(u':', 1).toInt());
+    if (axis_.zoom(fromQt(entity))) return canvas_->refresh();
     // A mark takes only the clicks on its middle. Next to that, the user means the moment.
     constexpr double near = 4;
     std::string id = fromQt(entity);
     if (id.starts_with("event:") && std::abs(canvas_->placeOf(id).center().x() - place.x()) >= near)
         id = "time";
-    const QRectF line = canvas_->placeOf("time");
-    sim::press_transport(*workspace_.playback(), state(), id,
-                         (place.x() - line.x()) / line.width());
+    sim::press_transport(*workspace_.playback(), state(), id, across(place));
     if (id.starts_with("event:")) workspace_.select(id);
 }
 
-void TimelinePanel::noteCursor() {
-    marks_.note(workspace_.branches(), static_cast<std::size_t>(workspace_.currentBranch()),
-                *workspace_.playback(), workspace_.language());
+double TimelinePanel::across(QPointF place) {
+    const QRectF line = canvas_->placeOf("time");
+    return (place.x() - line.x()) / line.width();
 }
 
 sim::scene::TimelineState TimelinePanel::state() {
-    noteCursor();
-    return marks_.timeline(workspace_.branches(),
-                           static_cast<std::size_t>(workspace_.currentBranch()),
-                           *workspace_.playback(),
-                           acting_                                  ? sim::Future::faults
-                           : !in_lesson_ && workspace_.revealsAll() ? sim::Future::shown
-                                                                    : sim::Future::hidden,
-                           rows() > 1);
+    if (std::exchange(marked_, workspace_.sharedRecording()) != workspace_.sharedRecording())
+        marks_.emplace(*marked_, workspace_.language());
+    const bool shows_all = !in_lesson_ && workspace_.revealsAll();
+    sim::scene::TimelineState now =
+        marks_->timeline(*workspace_.playback(), acting_     ? sim::Future::faults
+                                                 : shows_all ? sim::Future::shown
+                                                             : sim::Future::hidden);
+    now.tracks = tracks_;
+    const auto document = workspace_.document();
+    now.may_move_ends = shows_all && !workspace_.actsElsewhere() && document != nullptr &&
+                        document->subject == nullptr;
+    return axis_.adjusted(std::move(now));
 }
 
 sim::scene::DrawList TimelinePanel::picture(sim::scene::Size size) {
     if (!workspace_.isOpen()) return {.size = size, .ground = workspace_.theme().panel};
     sim::stage::Transport transport = sim::transport_of(*workspace_.playback(), state());
     transport.can_undo = workspace_.canUndo();
-    if (!acting_ && std::ssize(workspace_.branches()) > rows())
+    if (!acting_ && workspace_.branches().size() > 1)
         transport.more = {{"branches", fromQt(workspace_.say("Branches…"))}};
     if (!in_lesson_ && isSandbox(workspace_.recording()))
         transport.more.push_back({"sandbox", fromQt(workspace_.say("Back to live"))});

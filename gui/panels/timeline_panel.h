@@ -1,9 +1,10 @@
 #pragma once
-// The transport bar of a run, with a row in its timeline for each branch.
+// The transport bar of a run, with its one time axis.
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
-#include "sim/screen/viewer/branch_marks.h"
+#include "sim/screen/playback/marks.h"
+#include "sim/screen/playback/time_axis.h"
 
 #include <QWidget>
 
@@ -19,29 +20,38 @@ public:
     TimelinePanel(Workspace& workspace, Commands& commands, QWidget* parent = nullptr);
 
     Canvas& canvas() { return *canvas_; }
-    /// During a challenge, the future can be clicked. Only the current branch is shown, so that the
-    /// stage keeps its size.
-    void setActing(bool acting);
+    /// During a challenge, the future can be clicked.
+    void setActing(bool acting) { acting_ = acting; }
+    /// Those of a partition (empty: the first), or none.
+    void showTracks(std::optional<std::string> partition);
     /// A lesson shows only what has been played.
     void setInLesson(bool in_lesson) { in_lesson_ = in_lesson; }
+
+Q_SIGNALS:
+    void faultEndMoved(const sim::MovedEnd& moved);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    int rows() const;
+    void measureTracks();
+    double across(QPointF place);
     double scale() const;
     void fitHeight();
     void listBranches();
     void press(const QString& entity, QPointF place);
-    void noteCursor();
     sim::scene::TimelineState state();
     sim::scene::DrawList picture(sim::scene::Size size);
 
     Workspace& workspace_;
     Commands& commands_;
     Canvas* canvas_;
-    sim::BranchMarks marks_;
+    std::optional<sim::RunMarks> marks_;
+    RecordingPtr marked_;
+    sim::TimeAxis axis_;
+    std::optional<std::string> tracked_;
+    std::vector<sim::scene::Track> tracks_;
+    JobId job_ = 0;
     bool in_lesson_ = false;
     bool acting_ = false;
 };

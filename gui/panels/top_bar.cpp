@@ -13,6 +13,8 @@
 #include <QShortcut>
 
 #include <algorithm>
+#include <ranges>
+#include <utility>
 
 namespace brokerscope::gui {
 
@@ -24,7 +26,6 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
       commands_(commands),
       title_(plainLabel(this)),
       variant_(new ChoiceBox(this)),
-      search_(new QLineEdit(this)),
       menu_(new QToolButton(this)) {
     setObjectName(u"topBar"_s);
     setAttribute(Qt::WA_StyledBackground);
@@ -36,18 +37,12 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
     variant_->setObjectName(u"variant"_s);
     variant_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     variant_->setMaximumWidth(24 * grid);
-    search_->setObjectName(u"sandbox-search"_s);
     menu_->setObjectName(u"menu"_s);
     menu_->setProperty("kind", u"framed"_s);
     menu_->setPopupMode(QToolButton::InstantPopup);
     menu_->setMenu(new QMenu(window()));
     connect(variant_, &QComboBox::activated, this,
             [this] { Q_EMIT variantWanted(variant_->currentData().toString()); });
-    connect(search_, &QLineEdit::textEdited, this, [this] {
-        const QString text = search_->text();
-        search_->clear();
-        Q_EMIT searchWanted(text);
-    });
 }
 
 QToolButton* TopBar::button(const QString& command, const char* kind) {
@@ -85,17 +80,15 @@ void TopBar::fill() {
         buttons_[tab]->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
     }
     row->addWidget(title_, 1);
-    row->addWidget(search_);
     row->addWidget(variant_);
-    for (const QString& command : {u"serve"_s, u"compare"_s, u"presenter"_s, u"language"_s})
-        row->addWidget(button(command, "flat"));
-    for (const QString& command :
-         {u"next-lesson"_s, u"beginLesson"_s, u"searchFaults"_s, u"edit"_s, u"share"_s})
+    row->addWidget(button(u"beginLesson"_s, "framed"));
+    row->addWidget(button(u"language"_s, "flat"));
+    for (const QString& command : {u"edit"_s, u"share"_s})
         row->addWidget(button(command, "framed"));
     row->addWidget(menu_);
-    for (int i = 1; i < row->count(); ++i)
+    for (QWidget* before = nullptr; const int i : std::views::iota(0, row->count()))
         if (QWidget* next = row->itemAt(i)->widget(); next != title_)
-            setTabOrder(row->itemAt(next == search_ ? i - 2 : i - 1)->widget(), next);
+            if (QWidget* previous = std::exchange(before, next)) setTabOrder(previous, next);
     fillMenus();
     connect(&workspace_, &Workspace::themeChanged, this, &TopBar::retheme);
     retheme();
@@ -135,16 +128,9 @@ void TopBar::offerLesson(bool offered) {
     fit();
 }
 
-void TopBar::focusSearch() {
-    if (search_->isVisible())
-        search_->setFocus(Qt::ShortcutFocusReason);
-    else
-        Q_EMIT searchWanted({});
-}
-
 void TopBar::showPage(Page page, const QString& title) {
     page_ = page;
-    title_->setText(title);
+    title_->setAccessibleName(title);
     refresh();
 }
 
@@ -158,8 +144,6 @@ void TopBar::refresh() {
         menu->setAccessibleName(menu->title());
     }
     menu_->setAccessibleName(workspace_.say("Menu"));
-    search_->setPlaceholderText(workspace_.say("Search the lessons"));
-    search_->setAccessibleName(search_->placeholderText());
     variant_->setAccessibleName(workspace_.say("Variant"));
 
     showVariants();
@@ -170,22 +154,15 @@ void TopBar::retheme() {
     const sim::scene::Theme& theme = workspace_.theme();
     const QColor ink = colourOf(theme.ink);
     buttons_.at(u"doors"_s)->setIcon(icon(Sign::home, ink));
-    buttons_.at(u"presenter"_s)->setIcon(icon(Sign::present, ink));
-    buttons_.at(u"serve"_s)->setIcon(icon(Sign::plug, ink));
-    buttons_.at(u"compare"_s)->setIcon(icon(Sign::compare, ink));
     menu_->setIcon(icon(Sign::menu, ink));
     setStyleSheet(
         uR"(
 QToolButton[kind="brand"] { font-weight: bold; }
-QToolButton[kind="tab"] { color: %3; border-radius: 0; border-bottom: 3px solid transparent; }
-QToolButton[kind="tab"]:checked { color: %4; background: transparent; border-bottom-color: %4; }
+QToolButton[kind="tab"] { color: %2; border-radius: 0; border-bottom: 3px solid transparent; }
+QToolButton[kind="tab"]:checked { color: %3; background: transparent; border-bottom-color: %3; }
 QToolButton[kind="framed"] { border-radius: 8px; }
 QToolButton[kind="framed"]:!focus { border-color: %1; }
-QLineEdit { background: %2; border-radius: 14px; padding-left: 12px; }
-QLineEdit:!focus { border-color: %2; }
-)"_s.arg(colourOf(theme.edge).name(), colourOf(theme.track).name(), colourOf(theme.quiet).name(),
-         ink.name()));
-    search_->setFixedWidth(static_cast<int>(theme.text * 14));
+)"_s.arg(colourOf(theme.edge).name(), colourOf(theme.quiet).name(), ink.name()));
     fit();
 }
 
@@ -208,53 +185,23 @@ void TopBar::resizeEvent(QResizeEvent* event) {
     fit();
 }
 
-/// The title gets its width first. The menu has every button that gives way.
+/// Only the width decides what it has, so every page has the same bar, and a long title is
+/// shortened. The menu has every button that gives way.
 void TopBar::fit() {
     if (buttons_.empty()) return;
-    const bool is_run = page_ == Page::run;
-    const bool plays = is_run || page_ == Page::lesson;
-    const bool is_built = page_ == Page::sandbox;
-    const auto width_of = [](const QWidget* widget) {
-        widget->ensurePolished();
-        return std::clamp(widget->sizeHint().width(), widget->minimumWidth(),
-                          widget->maximumWidth()) +
-               grid / 2;
-    };
+    const double letters = width() / workspace_.theme().text;
     QToolButton* brand = buttons_.at(u"doors"_s);
-    const QString product = u" Brokerscope"_s;
-    brand->setText({});
-    brand->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    brand->setText(letters >= 78 ? u" Brokerscope"_s : QString());
+    brand->setToolButtonStyle(letters >= 78 ? Qt::ToolButtonTextBesideIcon
+                                            : Qt::ToolButtonIconOnly);
+    buttons_.at(u"language"_s)->setVisible(letters >= 78);
+    buttons_.at(u"share"_s)->setVisible(letters >= 56);
+    buttons_.at(u"beginLesson"_s)
+        ->setVisible(page_ == Page::run && offers_lesson_ && letters >= 56);
     variant_->setVisible(variant_->count() > 1);
-    int spare = width() - 5 * grid - width_of(brand) - width_of(menu_) -
-                std::min(width_of(title_), width() * 3 / 4) -
-                (variant_->count() > 1 ? width_of(variant_) : 0);
-    const auto offer = [&](std::initializer_list<QWidget*> widgets, bool applies) {
-        int needed = 0;
-        for (const QWidget* widget : widgets) needed += width_of(widget);
-        const bool is_shown = applies && needed <= spare;
-        for (QWidget* widget : widgets) widget->setVisible(is_shown);
-        spare -= is_shown ? needed : 0;
-    };
-    const auto of = [this](const char* command) { return buttons_.at(QLatin1StringView(command)); };
-    offer({of("sandbox"), of("door-course"), of("door-library")}, true);
-    offer({of("beginLesson")}, is_run && offers_lesson_);
-    offer({of("next-lesson")}, is_built);
-    offer({of("edit")}, plays || is_built);
-    offer({of("door-audit")}, !of("sandbox")->isHidden());
-    offer({of("searchFaults")}, is_run);
-    offer({of("language")}, true);
-    offer({search_}, is_built);
-    offer({of("share")}, is_built || is_run);
-    // A fixed threshold, so that the tabs keep their places from page to page.
-    if (const int name = brand->fontMetrics().horizontalAdvance(product) + 2 * grid;
-        width() >= 10 * name && name <= spare) {
-        brand->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        brand->setText(product);
-        spare -= name;
-    }
-    offer({of("compare")}, is_run);
-    offer({of("presenter")}, plays);
-    offer({of("serve")}, is_run);
+    layout()->activate();
+    title_->setText(title_->fontMetrics().elidedText(title_->accessibleName(), Qt::ElideRight,
+                                                     title_->width() - title_->indent()));
 }
 
 }  // namespace brokerscope::gui

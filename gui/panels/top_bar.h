@@ -5,7 +5,6 @@
 
 #include <QComboBox>
 #include <QLabel>
-#include <QLineEdit>
 #include <QToolButton>
 
 #include <map>
@@ -30,12 +29,9 @@ public:
     void showPage(Page page, const QString& title);
     /// The file that is open has a lesson: a button starts it.
     void offerLesson(bool offered);
-    void focusSearch();
 
 Q_SIGNALS:
     void variantWanted(const QString& variant);
-    /// The first letters of a question. The rest is typed on the page that shows the results.
-    void searchWanted(const QString& text);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -54,7 +50,6 @@ private:
     std::vector<std::pair<Translatable, QMenu*>> submenus_;
     QLabel* title_;
     QComboBox* variant_;
-    QLineEdit* search_;
     QToolButton* menu_;
     Page page_ = Page::course;
     bool offers_lesson_ = false;

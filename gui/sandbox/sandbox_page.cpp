@@ -163,6 +163,7 @@ void SandboxPage::press(std::string_view entity, double across) {
                        toQt(screen_.state().value), setter(&sandbox::Screen::set_value));
             break;
         case sandbox::Request::search: search(); break;
+        case sandbox::Request::learn: return Q_EMIT lessonWanted();
         case sandbox::Request::stop_work: workspace_.engine().cancel(std::exchange(job_, 0)); break;
         case sandbox::Request::list_problems:
             Q_EMIT problemsWanted(screen_.focus().value_or(sandbox::Focus{}));

@@ -42,6 +42,7 @@ public:
 
 Q_SIGNALS:
     void searchWanted();
+    void lessonWanted();
     /// The script may be another one now.
     void changed();
     void problemsWanted(const sim::sandbox::Focus& focus);

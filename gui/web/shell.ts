@@ -39,6 +39,7 @@ export class Shell implements App {
   /** The open document as it was opened or last stored. */
   private kept?: Place
   private isRecovering = false
+  private firstClicked?: string
 
   constructor(readonly remote: Remote) {
     remote.onProgress = progress => this.progress.show(progress)
@@ -53,6 +54,7 @@ export class Shell implements App {
     })
     addEventListener('keydown', event => { if (this.takeKey(event)) event.preventDefault() })
     addEventListener('click', event => this.leaveEditor(event))
+    addEventListener('click', event => this.ignoreStrayClick(event), { capture: true })
     acceptDrops(files => void this.openFiles(files).catch(this.report))
   }
 
@@ -313,6 +315,14 @@ export class Shell implements App {
     void this.page.keep().then(() => { location.hash = link.hash })
   }
 
+  /** The second click of a pair must not press a button that has taken the place of the first. */
+  private ignoreStrayClick(event: MouseEvent): void {
+    const pressed = event.target instanceof Element && event.target.closest<HTMLElement>('.blocks button')
+    const name = pressed ? pressed.dataset.id : undefined
+    if (event.detail < 2) this.firstClicked = name
+    else if (pressed && name !== this.firstClicked) event.stopPropagation()
+  }
+
   private takeKey(event: KeyboardEvent): boolean {
     const { key, target, altKey } = event
     if (key === 'Escape' && this.progress.isShown) {
@@ -321,7 +331,9 @@ export class Shell implements App {
     }
     const isIn = (selector: string) => target instanceof Element && target.closest(selector)
     if (altKey || isIn('dialog, input, textarea, select, .cm-editor')) return false
-    if ((key === ' ' || key === 'Enter') && isIn('button:enabled, a, summary')) return false
+    // On the stage, Space always plays or stops, and Enter presses.
+    const presses = key === 'Enter' || (key === ' ' && !isIn('.targets'))
+    if (presses && isIn('button:enabled, a, summary')) return false
     return this.page?.onKey?.(event) ?? false
   }
 }

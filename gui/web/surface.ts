@@ -12,6 +12,7 @@ export class Surface {
   targets: Target[] = []
   /** While the engine seeks, only the latest position of a drag is kept. */
   private sought?: number
+  private dragging?: Promise<void>
 
   constructor(private readonly app: App) {
     const targetAt = (event: PointerEvent) =>
@@ -19,15 +20,27 @@ export class Surface {
     const across = ({ box }: Target, { offsetX }: MouseEvent) => (offsetX - box.x) / box.width
     // What was under the pointer when it went down: by the time of the click, a message has moved.
     let pressed: Target | undefined
-    this.canvas.onpointerdown = event => { pressed = targetAt(event) }
+    let hasDragged = false
+    const isEnd = (target?: Target) => target?.id.startsWith('fault-end:') ?? false
+    this.canvas.onpointerdown = event => {
+      pressed = targetAt(event)
+      hasDragged = false
+      if (isEnd(pressed)) this.canvas.setPointerCapture(event.pointerId)
+    }
     this.canvas.onclick = event => {
-      if (pressed) void this.press(pressed.id, across(pressed, event))
+      if (pressed && !isEnd(pressed)) void this.press(pressed.id, across(pressed, event))
+    }
+    this.canvas.onpointerup = event => {
+      if (pressed && hasDragged && isEnd(pressed)) void this.drop(pressed.id, this.onAxis(event))
     }
     this.canvas.onpointermove = event => {
-      if (event.buttons === 1 && pressed?.id === 'time') void this.seek(across(pressed, event))
+      if (event.buttons === 1 && pressed && (pressed.id === 'time' || isEnd(pressed))) {
+        hasDragged = true
+        void this.drag(pressed.id, this.onAxis(event))
+      }
       const target = targetAt(event)
       this.canvas.title = target?.label ?? ''
-      this.canvas.style.cursor = target && !target.id.startsWith('mark:') ? 'pointer' : ''
+      this.canvas.style.cursor = isEnd(target) ? 'ew-resize' : target && !target.id.startsWith('mark:') ? 'pointer' : ''
     }
   }
 
@@ -42,11 +55,26 @@ export class Surface {
     return this.app.command({ do: 'press', entity, across })
   }
 
-  private async seek(across: number): Promise<void> {
-    const isSeeking = this.sought !== undefined
+  /** From 0 to 1. */
+  private onAxis({ offsetX }: MouseEvent): number {
+    const box = this.targets.find(({ id }) => id === 'time')?.box
+    return box ? (offsetX - box.x) / box.width : 0
+  }
+
+  private async drag(entity: string, across: number): Promise<void> {
+    const isBusy = this.sought !== undefined
     this.sought = across
-    if (isSeeking) return
-    for (let sent; sent !== this.sought;) await this.press('time', sent = this.sought)
-    this.sought = undefined
+    if (isBusy) return
+    this.dragging = (async () => {
+      for (let sent; sent !== this.sought;) await this.press(entity, sent = this.sought ?? across)
+      this.sought = undefined
+    })()
+    await this.dragging
+  }
+
+  private async drop(entity: string, across: number): Promise<void> {
+    await this.dragging
+    await this.press(entity, across)
+    await this.app.command({ do: 'drop' })
   }
 }

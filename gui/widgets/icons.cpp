@@ -21,11 +21,6 @@ struct Brushes {
         painter.setBrush(Qt::NoBrush);
         painter.drawPolyline(QPolygonF(points));
     }
-    void frame(QRectF rect) const {
-        painter.setPen(QPen(colour, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRoundedRect(rect, 1.5, 1.5);
-    }
 };
 
 void draw(Sign sign, const Brushes& b) {
@@ -33,21 +28,6 @@ void draw(Sign sign, const Brushes& b) {
         case Sign::home:
             b.stroke({{2, 8}, {8, 2.5}, {14, 8}});
             b.stroke({{4, 7}, {4, 13.5}, {12, 13.5}, {12, 7}});
-            break;
-        case Sign::compare:
-            b.frame({1.5, 3, 5, 10});
-            b.frame({9.5, 3, 5, 10});
-            break;
-        case Sign::plug:
-            b.stroke({{5.5, 1.5}, {5.5, 5}});
-            b.stroke({{10.5, 1.5}, {10.5, 5}});
-            b.stroke({{3, 5}, {13, 5}, {13, 8}, {10, 11}, {6, 11}, {3, 8}, {3, 5}});
-            b.stroke({{8, 11}, {8, 14.5}});
-            break;
-        case Sign::present:
-            b.frame({1.5, 2.5, 13, 8.5});
-            b.stroke({{8, 11}, {8, 14}});
-            b.stroke({{5, 14}, {11, 14}});
             break;
         case Sign::close:
             b.stroke({{4, 4}, {12, 12}});

@@ -11,9 +11,6 @@ namespace brokerscope::gui {
 enum class Sign : std::uint8_t {
 
     home,
-    compare,
-    plug,
-    present,
     close,
     search,
     menu,

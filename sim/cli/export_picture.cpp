@@ -72,7 +72,8 @@ scene::DrawList timeline_of(scene::Camera& camera, const scene::Moment& moment,
         const auto kind = scene::mark_of(event, reader.names());
         if (!kind) continue;
         const std::string word(scene::word_of(event).in(look.language));
-        state.marks.push_back({event.id, event.time, *kind, word});
+        state.marks.push_back(
+            {.event = event.id, .time = event.time, .kind = *kind, .word = word, .label = word});
     }
     return scene::timeline(state, look);
 }

@@ -2,6 +2,7 @@
 
 #include "sim/pages/page_json.h"
 #include "sim/pages/run_files.h"
+#include "sim/scenario/values.h"
 #include "sim/screen/document/completion.h"
 #include "sim/screen/document/draft_page.h"
 #include "sim/screen/document/saved_moment.h"
@@ -155,11 +156,18 @@ std::optional<Reply> DocumentCommands::command(std::string_view name, const Json
                                "longer");
     }
     if (name != "settings" && name != "edit" && name != "check" && name != "leave-view" &&
-        name != "variant")
+        name != "variant" && name != "drop")
         return on_search(name, request);
     auto document = whole();
     if (!document) return std::unexpected(context_.say("A trace cannot be edited."));
     if (name == "settings") return settings(action_of(request), *std::move(document));
+    if (name == "drop") {
+        const std::optional<MovedEnd> moved = screen_.drop();
+        if (!moved || document->subject != nullptr) return Json::object();
+        const auto changed = with_fault_length(*std::move(document), moved->faults, moved->length);
+        if (!changed) return std::unexpected(without_scratch(changed.error(), context_));
+        return rerun_or_refuse(*changed, scenario::to_string(moved->length));
+    }
     if (name == "variant") {
         document->variant = request.at("value");
         return rerun_or_refuse(*document, ui::variant_title(screen_.recording()->scenario(),

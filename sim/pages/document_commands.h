@@ -19,6 +19,7 @@ public:
     /// With the actions of the current branch; nothing for a trace.
     std::optional<RunDocument> whole() const;
     std::string portable_text() const;
+    void search_from(const std::vector<std::string>& checks) { search_state_.start_from(checks); }
 
 private:
     Json settings(const ui::Action& action, RunDocument document);

@@ -7,6 +7,7 @@
 #include "sim/pages/run_page.h"
 #include "sim/pages/sandbox_page.h"
 #include "sim/pages/slides.h"
+#include "sim/screen/course/course_page.h"
 
 #include <algorithm>
 
@@ -66,7 +67,14 @@ private:
         if (name == "start-film") return start_film();
         if (context_.is_slide && !(name == "press" && is_on_slide(request.at("entity"))))
             return Json::object();
-        return page_->command(name, request);
+        Reply reply = page_->command(name, request);
+        // Only the catalog knows which lesson is next.
+        if (const lesson::Lesson* next =
+                reply && reply->contains("learns")
+                    ? ui::next_lesson(catalog_.library(), catalog_.progress())
+                    : nullptr)
+            return Json{{"go", {{"lesson", next->id}}}};
+        return reply;
     }
 
     Reply look(const Json& request) {

@@ -43,7 +43,7 @@ public:
         if (Reel* beside = screen_.beside())
             beside->follow(screen_.playhead(),
                            lesson::position_beside(player(), screen_.playhead()));
-        Frame frame = screen_.frame(size, bar_width);
+        Frame frame = screen_.frame(size, bar_width, {});
         if (!chart_.bars.empty() && (!context_.is_slide || screen_.playhead().at_end())) {
             const double scale = size.width < narrow_width ? 0.75 : 1;
             const scene::Look look{*context_.theme,

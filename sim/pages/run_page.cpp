@@ -7,7 +7,6 @@
 #include "sim/scenario/load.h"
 #include "sim/screen/document/text_edits.h"
 #include "sim/screen/files/opening.h"
-#include "sim/screen/playback/tracks_view.h"
 #include "sim/screen/results/differences_page.h"
 #include "sim/screen/results/explanation_page.h"
 #include "sim/screen/results/problems_page.h"
@@ -36,6 +35,7 @@ public:
 
     void open_first_problem() {
         choose(problems().list().empty() ? std::nullopt : std::optional(0U));
+        if (!problems().chosen()) screen_.playhead().seek(problems().opening());
     }
 
     void open_problem(const std::string& check) {
@@ -50,19 +50,17 @@ public:
             beside->follow(playhead,
                            beside->position_at(playhead.at_end() ? beside->recording().end()
                                                                  : playhead.time()));
-        // They take height that a small window or a second stage needs.
-        constexpr double roomy = 520;
-        const bool has_tracks = !context_.is_slide && screen_.beside() == nullptr &&
-                                size.width >= narrow_width && size.height >= roomy;
-        if (has_tracks) size.height -= TracksView::height;
         tabs_.mark_stage();
-        Frame frame = screen_.frame(size, bar_width);
-        if (has_tracks)
-            frame.panes.push_back({.at = {0, size.height},
-                                   .list = tracks_view_.draw(tracks(), playhead,
-                                                             {*context_.theme,
-                                                              context_.say.language(),
-                                                              {size.width, TracksView::height}})});
+        // Tracks take height that a small window or a second stage needs.
+        constexpr double roomy = 564;
+        const RunDocument* document = screen_.branches().current().document.get();
+        Frame frame =
+            screen_.frame(size, bar_width,
+                          {.has_tracks = !context_.is_slide && screen_.beside() == nullptr &&
+                                         size.height + bar_height_ >= roomy,
+                           .may_move_ends = !context_.is_slide && document != nullptr &&
+                                            document->subject == nullptr});
+        bar_height_ = frame.timeline.front().list.size.height;
         if (context_.is_slide) return frame;
         tabs_.add_to(frame.state, seconds);
         const std::optional<std::size_t> step = problems().step_at(playhead.position().event);
@@ -78,13 +76,9 @@ public:
                 *screen_.recording(), request.value("value", ""), variants(),
                 context_.say.language(), context_.working(msg("Rerunning to find the cause…"))));
         if (tabs_.command(name, request)) return Json::object();
-        if (name == "look") {
-            problems_.reset();
-            tracked_.first.reset();
-        }
-        if (name == "press" && tracks_view_.press(request.at("entity").get<std::string>(),
-                                                  request.value("across", 0.5), screen_.playhead()))
-            return Json::object();
+        if (name == "look") problems_.reset();
+        if (problems_ && problems_->recording() == screen_.recording())
+            document_.search_from(problems_->checks());
         if (on_problems(name, request)) {
             has_changed_ = true;
             return Json::object();
@@ -147,15 +141,6 @@ private:
         if (const std::optional<std::size_t> chosen = problems().chosen())
             words += fmt::format(" problem={} about={}", *chosen, problems().record());
         return words;
-    }
-
-    const RunTracks& tracks() {
-        if (const std::pair wanted(screen_.recording(), screen_.viewer().staging().zoom);
-            tracked_ != wanted) {
-            tracked_ = wanted;
-            tracks_ = tracks_of(*wanted.first, wanted.second, context_.say.language());
-        }
-        return tracks_;
     }
 
     Problems& problems() {
@@ -309,11 +294,9 @@ private:
     DocumentCommands document_;
     InspectionTabs tabs_;
     std::optional<Problems> problems_;
-    std::pair<RecordingPtr, std::string> tracked_;  // the run and the zoom that `tracks_` is for
-    RunTracks tracks_;
-    TracksView tracks_view_;
     std::pair<RecordingPtr, std::string> fixed_;  // the latest run with a fix, and its result
     std::string draft_;
+    double bar_height_ = scene::timeline_height;  // the stage has what it has left
     std::optional<std::size_t> shown_step_;
     bool has_changed_ = true;
 };

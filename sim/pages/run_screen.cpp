@@ -6,6 +6,7 @@
 #include "sim/picture/scene/sentences/event_sentence.h"
 #include "sim/picture/stage/marks.h"
 #include "sim/picture/stage/stage.h"
+#include "sim/screen/playback/run_tracks.h"
 
 #include <algorithm>
 
@@ -147,7 +148,9 @@ std::vector<Pane> RunScreen::one_of_two_runs(scene::Rect area) {
                     {0, 2 * tab_height, area.width, area.height - 2 * tab_height})};
 }
 
-Frame RunScreen::frame(scene::Size size, double bar_width) {
+Frame RunScreen::frame(scene::Size size, double bar_width, BarOptions bar) {
+    bar_ = bar;
+    bar_.has_tracks &= bar_width >= narrow_width;
     Frame frame{.is_moving = reel_->is_moving()};
     const scene::Rect area{0, 0, std::max(size.width, 240.0), std::max(size.height, 200.0)};
     if (beside_ == nullptr)
@@ -161,7 +164,9 @@ Frame RunScreen::frame(scene::Size size, double bar_width) {
     if (!context_.is_slide) transport.more = {{"views", context_.say("View…")}};
     const double width = std::max(bar_width, 240.0);
     frame.timeline.push_back(
-        {.list = stage::draw(transport, look({width, stage::transport_height(width)}))});
+        {.list = stage::draw(
+             transport,
+             look({width, stage::transport_height(width, transport.timeline.tracks.size())}))});
     const trace::Event* last = reel_->last_visible();
     frame.state["playback"] = {
         {"clock", scene::clock_text(reel_->time())},
@@ -173,8 +178,18 @@ Frame RunScreen::frame(scene::Size size, double bar_width) {
 }
 
 scene::TimelineState RunScreen::timeline_state() {
-    if (!marks_) marks_.emplace(*recording(), context_.say.language());
-    return marks_->timeline(*reel_, future_);
+    if (!marks_) {
+        marks_.emplace(*recording(), context_.say.language());
+        tracked_.reset();
+    }
+    scene::TimelineState state = marks_->timeline(*reel_, future_);
+    if (const std::string& zoom = viewer_.staging().zoom; bar_.has_tracks) {
+        if (std::exchange(tracked_, zoom) != zoom)
+            tracks_ = tracks_of(*recording(), zoom, context_.say.language());
+        state.tracks = tracks_;
+    }
+    state.may_move_ends = bar_.may_move_ends;
+    return axis_.adjusted(std::move(state));
 }
 
 }  // namespace brokerscope::sim::web

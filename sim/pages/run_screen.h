@@ -5,6 +5,7 @@
 #include "sim/pages/page.h"
 #include "sim/screen/document/branches.h"
 #include "sim/screen/playback/marks.h"
+#include "sim/screen/playback/time_axis.h"
 #include "sim/screen/viewer/record_finder.h"
 #include "sim/screen/viewer/viewer.h"
 
@@ -57,7 +58,13 @@ public:
     void set_focus(Viewer::EntityIds focus, Viewer::EntityIds kept, bool finds);
     void set_marks(Viewer::EntityIds selected, Viewer::EntityIds lit);
 
-    Frame frame(scene::Size size, double bar_width);
+    struct BarOptions {
+        bool has_tracks = false;
+        bool may_move_ends = false;
+    };
+    Frame frame(scene::Size size, double bar_width, BarOptions bar);
+    /// Ends a drag on the timeline.
+    std::optional<MovedEnd> drop() { return axis_.drop(timeline_state()); }
 
     /// Moving in time, choosing a view, pressing on a picture, actions and undo. Nothing if
     /// `name` is another command.
@@ -95,6 +102,10 @@ private:
     bool asks_for_record_ = false;  // else the text that is entered is looked up on the disk
     std::vector<FoundRecord> found_;
     std::optional<RunMarks> marks_;
+    BarOptions bar_;
+    TimeAxis axis_;
+    std::optional<std::string> tracked_;  // the zoom that `tracks_` is for
+    std::vector<scene::Track> tracks_;
 };
 
 }  // namespace brokerscope::sim::web

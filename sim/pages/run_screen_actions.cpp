@@ -29,7 +29,8 @@ bool RunScreen::move(std::string_view entity, double across) {
         if (undoes ? branches_.undo() : branches_.redo())
             show_branch(undoes && !left.act.empty() ? left.from : reel_->time());
     } else {
-        return press_transport(*reel_, timeline_state(), entity, across);
+        return axis_.zoom(entity) || axis_.drag(entity, across) ||
+               press_transport(*reel_, timeline_state(), entity, across);
     }
     return true;
 }

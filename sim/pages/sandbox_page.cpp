@@ -83,6 +83,7 @@ private:
             }
             case sandbox::Request::search: search(); break;
             case sandbox::Request::choose: return menu();
+            case sandbox::Request::learn: return {{"learns", true}};
             case sandbox::Request::stop_work:
             case sandbox::Request::none: break;
         }

@@ -73,6 +73,21 @@ await runTests(site, {
       await entity(page, 'node:consumer-2').waitFor()
     }),
 
+  'the end of a fault can be dragged': () =>
+    site.visit(link, laptop, async page => {
+      await lost(page, 3)
+      const bar = await page.locator('.timeline canvas').boundingBox()
+      const y = bar.y + 31
+      let x = bar.x + bar.width
+      const holdsEnd = () => page.locator('.timeline canvas').evaluate(one => one.style.cursor === 'ew-resize')
+      while (x > bar.x && !await holdsEnd()) await page.mouse.move(x -= 6, y)
+      await page.mouse.down()
+      await page.mouse.move(x - 150, y, { steps: 4 })
+      await page.mouse.up()
+      await entity(page, 'button:undo').waitFor()
+      await page.waitForFunction(() => localStorage.getItem('brokerscope.continued')?.includes('# As in production.'))
+    }),
+
   'the choices of an audit survive a reload': () =>
     site.visit('#audit', laptop, async page => {
       await page.getByLabel('Faults').selectOption({ index: 1 })

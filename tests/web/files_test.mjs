@@ -171,7 +171,7 @@ await runTests(site, {
       await shoot(page, 'audit-report-phone')
       await tap(button(page, 'Watch loss-one-broker'))
       await page.locator('[data-id=cause]').waitFor()
-      assert.match(await page.locator('.problems').textContent(), /was acknowledged, and then lost/)
+      assert.match(await page.locator('.problems').textContent(), /acknowledged records? lost/)
       await page.goBack()
       await page.getByLabel('File content').fill('acks=0')
       await page.locator('iframe').waitFor({ state: 'detached' })

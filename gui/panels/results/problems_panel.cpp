@@ -160,7 +160,8 @@ void ProblemsPanel::goThere() {
     const sim::Problems* found = problems();
     if (!goes_there_ || found == nullptr) return;
     showOnStage();
-    if (found->chosen()) playback.seek(found->event());
+    if (found->chosen() || (found->list().empty() && playback.at_start()))
+        playback.seek(found->opening());
     left_at_ = playback.position();
 }
 

@@ -25,6 +25,7 @@ SearchPanel::SearchPanel(Workspace& workspace, QWidget* parent) : PageView(works
     state_.question.workers = sim::workers_of_this_machine();
     connect(&workspace_, &Workspace::opened, this, [this] {
         state_.question.guarantee = sim::usual_guarantee(workspace_.recording().scenario());
+        state_.has_chosen = false;
         forget();
     });
     connect(&workspace_, &Workspace::progressed, this,

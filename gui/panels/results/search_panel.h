@@ -13,6 +13,10 @@ public:
 
     /// Does nothing if the current run has a result, or is being searched.
     void search();
+    void startFrom(const std::vector<std::string>& checks) {
+        state_.start_from(checks);
+        refresh();
+    }
 
 Q_SIGNALS:
     /// The text of a scenario.

@@ -7,5 +7,6 @@ brokerscope_library(sim/picture/scene
             drawing/easel.cpp drawing/icons.cpp drawing/sketch.cpp drawing/text_metrics.cpp drawing/theme.cpp
             sentences/event_sentence.cpp sentences/harm_words.cpp timeline/timeline.cpp
             timeline/timeline_marks.cpp timeline/timeline_signs.cpp
+            timeline/tracks.cpp
     DEPENDS sim/judge/view sim/scenario sim/judge/trace core/trace core/base
     LIBRARIES fmt::fmt)

@@ -7,5 +7,5 @@ brokerscope_library(sim/picture/stage
             board/boxes.cpp board/boxes_consumers.cpp board/boxes_producers.cpp board/boxes_results.cpp
             close_ups/close_up_calls.cpp close_ups/close_up_copies.cpp close_ups/close_up_locks.cpp
             close_ups/close_up_quorum.cpp close_ups/close_ups.cpp
-    DEPENDS sim/picture/scene sim/judge/view sim/scenario core/protocol core/base
+    DEPENDS sim/picture/scene sim/tell/report sim/judge/view sim/scenario core/protocol core/base
     LIBRARIES fmt::fmt)

@@ -18,24 +18,36 @@ constexpr double one_block_width = 600;
 constexpr double first_line = 38;
 constexpr double path_line = 30;
 
-/// Within `width` if icons alone can do that. Returns where they end.
+Button layers_button(const Pad& pad, const Options& options) {
+    return {"layers", pad.say("Layers"), Icon::none,
+            options.is_menu_open ? Button::Look::chosen : Button::Look::plain};
+}
+
+/// Every button keeps its label. Where `width` does not suffice, the icons go, and then the last
+/// tools, which Other action has too. Returns where they end.
 double draw_tool_buttons(Pad& pad, Rect line, double width, const Options& options) {
     constexpr double gap = 6;
+    const std::vector<Tool> tools = tools_of(options);
     std::vector<Button> buttons;
-    for (const Tool tool : tools_of(options))
-        buttons.push_back(button_of(tool, options.tool, pad.language));
+    buttons.reserve(tools.size() + 2);
+    for (const Tool tool : tools) buttons.push_back(button_of(tool, options.tool, pad.language));
+    // A document has these two on the line below.
+    if (!options.scores) buttons.push_back(layers_button(pad, options));
+    if (pad.source.emphasis.zoom && !options.scores)
+        buttons.push_back({"zoom-out", pad.say("All partitions")});
     const auto total = [&] {
-        double sum = 0;
+        double sum = -gap;
         for (const Button& button : buttons) sum += pad.width_of(button) + gap;
         return sum;
     };
-    buttons.push_back({"layers", pad.say("Layers"), Icon::none,
-                       options.is_menu_open ? Button::Look::chosen : Button::Look::plain});
-    if (pad.source.emphasis.zoom && !options.scores)
-        buttons.push_back({"zoom-out", pad.say("All partitions")});
-    for (Button& button : buttons | std::views::reverse)
-        if (button.icon != Icon::none && total() > width) button.text.clear();
-    line.width = std::min(total() - gap, line.width);
+    if (total() > width)
+        for (Button& button : buttons) button.icon = Icon::none;
+    // A challenge names its tools, so they take the room of the counts first.
+    const double most = options.tools ? line.width : width;
+    if (std::ranges::contains(tools, Tool::other))
+        for (auto last = std::ssize(tools) - 2; last > 0 && total() > most; --last)
+            buttons.erase(buttons.begin() + last);
+    line.width = std::clamp(total(), 0.0, line.width);
     pad.button_row(line, buttons);
     return line.right();
 }
@@ -191,9 +203,10 @@ void draw_document_headline(Pad& pad, Rect line, const Options& options, const S
     const Rect path{line.x, first_line + 2, end - line.x, path_line - 4};
     if (options.tool) return draw_tool_hint(pad, path, *options.tool, !options.targets.empty());
     Button find{.id = "find", .text = pad.say("Find a key or value")};
-    if (path.width < 440) find.name = std::exchange(find.text, pad.say("Find"));
-    const double width = std::min(pad.width_of(find), path.width);
-    pad.button({path.right() - width, path.y, width, path.height}, find);
+    if (path.width < 520) find.name = std::exchange(find.text, pad.say("Find"));
+    const Button layers = layers_button(pad, options);
+    const double width = std::min(pad.width_of(find) + pad.width_of(layers) + 6, path.width);
+    pad.button_row({path.right() - width, path.y, width, path.height}, {layers, find});
     draw_zoom_path(pad, {path.x, path.y, path.width - width - 8, path.height}, options, topics);
 }
 

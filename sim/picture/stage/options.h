@@ -94,6 +94,11 @@ struct Options {
     std::optional<Scores> scores = {};
     /// Of the recording that is drawn. It is shown in place of the cluster.
     const ProgramAccount* program = nullptr;
+    /// Of the open problem. The latest is the caption while the run plays. With any, the problem is
+    /// the picture's subject, and its cards are as large as they can be.
+    std::vector<std::pair<core::trace::EventId, std::string>> steps = {};
+    bool folds_controllers = false;  ///< unless something is wrong with one
+    bool is_at_rest = false;  ///< it has not played yet, so a box need not keep room for records
     std::shared_ptr<const Live> live = {};  ///< only in the sandbox
     bool may_swap = false;  ///< a consumer's code has a button that swaps its work and its commit
 

@@ -57,6 +57,8 @@ struct Emphasis {
     bool has_subject = false;  ///< then such records get no ring
     std::optional<Tool> tool;  ///< that is being aimed
     bool may_swap = false;     ///< as in `Options`
+    bool is_at_rest = false;   ///< likewise
+    bool has_problem = false;  ///< it has `Options::steps`
 };
 
 /// What the sandbox knows beyond its recording, whose scenario also has the clients that are gone.

@@ -33,6 +33,8 @@ Source::Source(const scene::Moment& moment, const scene::Look& look, const Optio
     places = look.places;
     emphasis.is_aiming = options.tool.value_or(Tool::other) != Tool::other;
     emphasis.tool = options.tool;
+    emphasis.is_at_rest = options.is_at_rest;
+    emphasis.has_problem = !options.steps.empty();
     emphasis.may_swap = options.may_swap && options.has_controls;
     layers = is_live ? Layers{Layer::replicas, Layer::buffers, Layer::causes, Layer::leaders}
                      : layers_for(scenario);
@@ -58,8 +60,11 @@ Source::Source(const scene::Moment& moment, const scene::Look& look, const Optio
 void Source::cast_nodes(const scene::Look& look) {
     for (const scenario::Broker& broker : scenario.cluster.brokers)
         cast.brokers.push_back(broker.id);
+    const auto is_idle = [&](const scenario::Controller& one) { return condition(one.id).empty(); };
+    const bool are_folded = options_.folds_controllers && !options_.tool && !shows(Layer::quorum) &&
+                            std::ranges::all_of(scenario.cluster.controllers, is_idle);
     for (const scenario::Controller& one : scenario.cluster.controllers)
-        if (shows(Layer::leaders)) cast.controllers.push_back(one.id);
+        if (shows(Layer::leaders) && !are_folded) cast.controllers.push_back(one.id);
     for (const scenario::Service& service : scenario.services) cast.services.push_back(service.id);
     const std::string topic = options_.zoomed_topic();
     const bool hides_clients = options_.zoom_hides_clients && scenario.topic(topic) != nullptr;

@@ -37,6 +37,22 @@ void draw_rebalance(Pad& pad, Rect line) {
     pad.sketch.end();
 }
 
+/// False: no step has happened yet.
+bool draw_step(Pad& pad, Rect line, const Options& options) {
+    const auto next = std::ranges::upper_bound(options.steps, pad.source.now(), {},
+                                               [](const auto& step) { return step.first; });
+    if (next == options.steps.begin()) return false;
+    const std::string& text = std::prev(next)->second;
+    const double width = std::min(text_width(text, pad.bold(15)) + 28, line.width);
+    const Rect place{line.centre().x - (width / 2), line.y, width, line.height};
+    pad.begin(EntityKind::mark, "mark:step", place, text, {});
+    pad.sketch.box(place, 8, {pad.theme.attention_tint}, {pad.theme.attention, 2});
+    pad.write({place.x + 6, place.y, place.width - 12, place.height}, {text},
+              pad.bold(15, Align::centre));
+    pad.sketch.end();
+    return true;
+}
+
 /// Around what the user has selected, and what belongs to the record that is followed.
 void draw_rings(Pad& pad, const scene::Look& look) {
     for (std::size_t i = 0; i < pad.list.entities.size(); ++i) {
@@ -152,7 +168,8 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
 
     const Size size{std::max(look.size.width, 20.0), std::max(look.size.height, 20.0)};
     const double headline = headline_height(options, size.width);
-    const double footline = options.scores && may_rebalance(source) ? rebalance_line : 0;
+    const double footline =
+        options.scores && (may_rebalance(source) || !options.steps.empty()) ? rebalance_line : 0;
     const Size margins{20, headline + footline + 6};
     const auto fit = [&](Size into) {
         return std::min(size.width / (into.width + margins.width),
@@ -189,7 +206,9 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
         draw_board(pad, board);
     }
     draw_rings(pad, look);
-    if (footline > 0) draw_rebalance(pad, {side, area.bottom() + 4, area.width, footline});
+    if (const Rect foot{side, area.bottom() + 4, area.width, footline};
+        footline > 0 && (options.is_at_rest || !draw_step(pad, foot, options)))
+        draw_rebalance(pad, foot);
     draw_headline(pad, {side, 0, area.width, headline}, options,
                   count_harm(moment.harms, source.now()), source.all_topics());
     if (options.has_controls && options.is_menu_open) draw_layer_menu(pad, area);

@@ -28,7 +28,7 @@ Button button_of(Tool tool, std::optional<Tool> chosen, std::string_view languag
     const std::string title(title_of(tool).in(language));
     return {.id = std::string(tool_ids[std::to_underlying(tool)]),
             .text = title,
-            .icon = tool == Tool::other ? Icon::more : static_cast<Icon>(tool),
+            .icon = tool == Tool::other ? Icon::none : static_cast<Icon>(tool),
             .look = chosen == tool ? Button::Look::chosen : Button::Look::plain,
             .name = fmt::format("{} ({})", title, std::to_underlying(tool) + 1)};
 }

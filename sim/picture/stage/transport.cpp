@@ -33,12 +33,8 @@ std::vector<Button> leading_buttons(const Marks& pad, const Transport& transport
 std::vector<Button> trailing_buttons(const Marks& pad, const Transport& transport) {
     std::vector<Button> buttons;
     if (transport.can_undo) buttons.push_back({"undo", pad.say("Undo")});
-    const std::string_view sign = transport.clock == Transport::Clock::skipping ? " ▶▶"
-                                  : transport.clock == Transport::Clock::slow   ? " ×⅓"
-                                                                                : "";
-    buttons.push_back({"speed", transport.speed > 0
-                                    ? pad.say("Speed {:.2g}×{}", transport.speed, sign)
-                                    : pad.say("Fast-forward")});
+    buttons.push_back({"speed", transport.speed > 0 ? pad.say("Speed {:.2g}×", transport.speed)
+                                                    : pad.say("Fast-forward")});
     buttons.insert(buttons.end(), transport.more.begin(), transport.more.end());
     return buttons;
 }
@@ -56,8 +52,11 @@ std::string clock_words(const Marks& pad, const Transport& transport) {
 
 }  // namespace
 
-double transport_height(double width, int branches) {
-    return (width < one_row_width ? 2 : 1) * bar_row + 20 * (branches - 1);
+double transport_height(double width, std::size_t tracks) {
+    if (width < one_row_width) return 2 * bar_row;
+    // Next to the tracks, there is room for the zoom.
+    const auto rows = static_cast<double>(tracks);
+    return bar_row + (tracks == 0 ? 0 : std::max(rows * scene::track_height, bar_button) + 4);
 }
 
 scene::DrawList draw(const Transport& transport, const scene::Look& look) {
@@ -68,7 +67,7 @@ scene::DrawList draw(const Transport& transport, const scene::Look& look) {
     pad.sketch.line({0, 0.5}, {width, 0.5}, {look.theme.hairline, 1});
     const bool is_narrow = width < one_row_width;
     const double side = is_narrow ? 12 : 24;
-    const double first_row = is_narrow ? height - bar_row : height;
+    const double first_row = bar_row;
     Rect place{side, (first_row - bar_button) / 2, bar_button, bar_button};
     for (const Button& button : leading_buttons(pad, transport)) {
         pad.button(place, button);
@@ -82,13 +81,14 @@ scene::DrawList draw(const Transport& transport, const scene::Look& look) {
     };
     double right = width - side;
     for (const Button& button : buttons) right -= is_narrow ? 0 : width_of(button) + bar_gap;
-    scene::Look line = look;
-    line.size = {std::max(right - place.x - bar_gap, 1.0), first_row};
-    scene::append(list, scene::timeline(transport.timeline, line), {place.x, 0});
+    scene::append(list, scene::timeline(transport.timeline, look, place.x, right), {0, 0});
+    if (!transport.timeline.tracks.empty())
+        pad.stepper({width - side - 120, bar_row, 120, bar_button - 2}, "axis", pad.say("Zoom"),
+                    pad.say("Zoom"));
     if (const std::string words = clock_words(pad, transport); !words.empty()) {
-        const Rect above_time{right - 88, (first_row / 2) - 21, 80, 15};
-        pad.sketch.begin(EntityKind::mark, "mark:pace", above_time, words, {});
-        pad.sketch.text(above_time, words, pad.quiet(13, Align::right));
+        const Rect below_time{place.x + 4, first_row - 16, 80, 15};
+        pad.sketch.begin(EntityKind::mark, "mark:pace", below_time, words, {});
+        pad.sketch.text(below_time, words, pad.quiet(13));
         pad.sketch.end();
     }
     if (is_narrow) {

@@ -19,9 +19,10 @@ struct Transport {
     std::vector<Button> more = {};
 };
 
-/// A narrow bar has a second row of buttons. `branches` is the number of rows in its timeline.
-double transport_height(double width, int branches = 1);
+/// A narrow bar has a second row of buttons, and no tracks.
+double transport_height(double width, std::size_t tracks = 0);
 /// Entities: those of the timeline, and the buttons `back`, `play`, `forward`, `undo` and `speed`.
+/// With tracks, also `axis:+` and `axis:-`.
 scene::DrawList draw(const Transport& transport, const scene::Look& look);
 
 }  // namespace brokerscope::sim::stage

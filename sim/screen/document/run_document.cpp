@@ -1,5 +1,6 @@
 #include "sim/screen/document/run_document.h"
 
+#include "core/base/assert.h"
 #include "core/base/hash.h"
 #include "sim/explain/rerun/trial.h"
 #include "sim/language/speech.h"
@@ -193,6 +194,30 @@ std::expected<RunDocument, std::string> with_setting(const RunDocument& document
     if (changed || !value.starts_with('{')) return changed;
     // `{n} items` is a template.
     return as_text().or_else([&](const std::string&) { return changed; });
+}
+
+std::expected<RunDocument, std::string> with_fault_length(RunDocument document,
+                                                          std::span<const std::int32_t> faults,
+                                                          core::Duration length) {
+    ASSERT(document.subject == nullptr, "the subject has other faults");
+    const auto whole = load(document, "en");
+    if (!whole) return std::unexpected(whole.error().front().message);
+    const std::size_t own = whole->faults.size() - document.actions.size();
+    std::vector<std::string> settings;
+    for (const std::int32_t number : faults) {
+        const auto place = static_cast<std::size_t>(number);
+        scenario::Fault fault = whole->faults.at(place);
+        if (place >= own) {
+            fault.end = scenario::Latency::constant(length);
+            document.actions.at(place - own) = scenario::to_yaml(fault);
+            continue;
+        }
+        if (std::holds_alternative<scenario::UntilEvent>(fault.end))
+            settings.push_back(fmt::format("faults.{}.until=null", place));
+        settings.push_back(fmt::format("faults.{}.for={}", place, scenario::to_string(length)));
+    }
+    if (settings.empty()) return document;
+    return with_yaml_settings(document, settings);
 }
 
 RunDocument prolonged(const RunDocument* document, const std::string& longer) {

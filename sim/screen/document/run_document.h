@@ -8,6 +8,7 @@
 #include <expected>
 #include <memory>
 #include <optional>
+#include <span>
 
 namespace brokerscope::sim {
 
@@ -60,6 +61,12 @@ RunDocument with_fix(const RunDocument& document, const std::vector<std::string>
 /// YAML counts as a text. While a variant is shown, only that variant changes.
 std::expected<RunDocument, std::string> with_setting(const RunDocument& document,
                                                      const std::string& setting);
+
+/// The same with these faults of its run lasting for `length`. They can be among its actions.
+/// Pre: it is no view of another document.
+std::expected<RunDocument, std::string> with_fault_length(RunDocument document,
+                                                          std::span<const std::int32_t> faults,
+                                                          core::Duration length);
 
 /// The document of `longer`, the text of a `Continuation` of its run. It keeps the comments if it
 /// can. It has no path, because it expects nothing, and so must not replace the user's file.

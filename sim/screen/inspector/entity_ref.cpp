@@ -113,7 +113,6 @@ struct Parser {
                 if (number) found.event = trace::EventId{*number};
                 return number.has_value();
             }
-            case scene::EntityKind::branch:
             case scene::EntityKind::button: found.mark = text; return true;
             case scene::EntityKind::time: return true;
         }
@@ -125,8 +124,7 @@ constexpr scene::EntityKind all_kinds[] = {
     scene::EntityKind::node,      scene::EntityKind::link,    scene::EntityKind::message,
     scene::EntityKind::partition, scene::EntityKind::replica, scene::EntityKind::record,
     scene::EntityKind::mark,      scene::EntityKind::effect,  scene::EntityKind::group,
-    scene::EntityKind::event,     scene::EntityKind::time,    scene::EntityKind::branch,
-    scene::EntityKind::button};
+    scene::EntityKind::event,     scene::EntityKind::time,    scene::EntityKind::button};
 
 /// What an event names, whatever its kind.
 struct Named {
@@ -226,7 +224,6 @@ bool concerns(const trace::Event& event, const EntityRef& entity) {
         case scene::EntityKind::group: return Named(event).name("group", entity.what);
         case scene::EntityKind::event: return event.id == entity.event;
         case scene::EntityKind::time:
-        case scene::EntityKind::branch:
         case scene::EntityKind::button: return false;
     }
     return false;

@@ -526,7 +526,6 @@ Fact Finder::find(const std::string& entity) {
         case scene::EntityKind::group: group(*ref); break;
         case scene::EntityKind::event: event(*ref); break;
         case scene::EntityKind::time:
-        case scene::EntityKind::branch:
         case scene::EntityKind::button: break;
     }
     return std::move(found_);

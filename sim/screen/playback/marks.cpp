@@ -1,5 +1,6 @@
 #include "sim/screen/playback/marks.h"
 
+#include "sim/language/speech.h"
 #include "sim/picture/scene/sentences/event_sentence.h"
 #include "sim/picture/scene/sentences/harm_words.h"
 #include "sim/picture/scene/visible.h"
@@ -12,22 +13,16 @@ namespace brokerscope::sim {
 
 namespace {
 
-scene::TimelineMark timeline_mark(const trace::Event& event, scene::MarkKind kind,
-                                  const Recording& recording, std::string_view language) {
-    const auto* fault = std::get_if<trace::FaultFired>(&event.payload);
+bool lasts(const scenario::Fault* fault) {
+    return fault != nullptr &&
+           !std::visit([]<class What>(const What&) { return scenario::is_done_at_once<What>; },
+                       fault->action.what);
+}
 
-    if (fault == nullptr)
-        return {event.id, event.time, kind, std::string(scene::notable_word(event).in(language))};
-    const trace::NameTable& names = recording.names();
-    scene::TimelineMark mark = scene::fault_mark(event.time, names.text(fault->action),
-                                                 names.text(fault->target), language);
-    mark.event = event.id;
-    // A user's actions are numbered after the scenario's own faults.
-    mark.kind = std::cmp_less(fault->fault, recording.scenario().faults.size())
-                    ? kind
-                    : scene::MarkKind::edit;
-    mark.word = scene::sentence_of(event, {names, recording.index(), language});
-    return mark;
+/// What follows from a fault in any case needs no mark.
+bool is_routine(scene::MarkKind kind) {
+    using enum scene::MarkKind;
+    return kind == retry || kind == loss || kind == truncation;
 }
 
 }  // namespace
@@ -51,32 +46,70 @@ RunMarks::RunMarks(const Recording& recording, std::string_view language)
     read_on(recording);
 }
 
+void RunMarks::add_fault(const trace::Event& event, scene::MarkKind kind,
+                         const Recording& recording) {
+    const trace::NameTable& names = recording.names();
+    const auto& fired = std::get<trace::FaultFired>(event.payload);
+    const std::string_view action = names.text(fired.action);
+    const std::string_view target = names.text(fired.target);
+    if (action == "heal") return;  // it is the end of a bar
+    const bool is_bar = lasts(recording.scenario().fault(fired.fault, recording.edits()));
+    // Bars that start together would hide each other. A role is named only when it is hit.
+    const bool joins = is_bar && action == last_action_ &&
+                       entries_[last_fault_].time == event.time && !last_targets_.contains('(') &&
+                       !target.contains('(');
+    const Speech say(language_);
+    last_action_ = action;
+    last_targets_ = joins ? say("{}, {}", last_targets_, target) : std::string(target);
+    scene::TimelineMark mark = scene::fault_mark(event.time, action, last_targets_, language_);
+    if (mark.label.empty()) mark.label = action;
+    if (joins) {
+        entries_[last_fault_].label = mark.label;
+    } else {
+        mark.event = event.id;
+        // A user's actions are numbered after the scenario's own faults.
+        mark.kind = kind == scene::MarkKind::change ||
+                            std::cmp_less(fired.fault, recording.scenario().faults.size())
+                        ? kind
+                        : scene::MarkKind::edit;
+        mark.word = scene::sentence_of(event, {names, recording.index(), language_});
+        last_fault_ = entries_.size();
+        entries_.push_back(std::move(mark));
+    }
+    if (!is_bar) return;
+    entries_[last_fault_].until = core::Instant::never();
+    // A fault that repeats has one length for all its bars, so only the first has a handle.
+    if (with_handles_.insert(fired.fault).second)
+        entries_[last_fault_].faults.push_back(fired.fault);
+    bars_[event.id] = last_fault_;
+}
+
 void RunMarks::read_on(const Recording& recording) {
     const std::string_view language = language_;
     TraceReader reader(recording.store());
     bool is_audited = false;
-    std::string_view by_role;  // the action of `last_fault`
-    std::size_t last_fault = 0;
     for (; place_ < reader.size(); ++place_) {
         const trace::Event& event = reader.at(place_);
-        if (const auto kind = scene::mark_of(event, recording.names()))
-            entries_.push_back(timeline_mark(event, *kind, recording, language));
+        const std::optional<scene::MarkKind> kind = scene::mark_of(event, recording.names());
+        if (kind && std::holds_alternative<trace::FaultFired>(event.payload))
+            add_fault(event, *kind, recording);
+        else if (kind && !is_routine(*kind))
+            entries_.push_back({event.id, event.time, *kind,
+                                std::string(scene::notable_word(event).in(language))});
+        if (const auto bar = bars_.find(event.cause);
+            bar != bars_.end() && std::holds_alternative<trace::FaultEnded>(event.payload))
+            entries_[bar->second].until = event.time;
         if (const auto* start = std::get_if<trace::GroupRebalancing>(&event.payload))
             if (const auto mark = scene::rebalance_mark(*start, event.time, language))
                 entries_.emplace_back(*mark).event = event.id;
         // A fault may name a role, such as `leader(orders/0)`, but its label names the node.
-        if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload);
-            fired != nullptr && recording.names().text(fired->target).contains('(')) {
-            by_role = recording.names().text(fired->action);
-            last_fault = entries_.size() - 1;
+        if (last_targets_.contains('(') && entries_[last_fault_].time == event.time &&
+            (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
+             std::holds_alternative<trace::NodePaused>(event.payload))) {
+            last_targets_ = recording.names().text(event.node);
+            entries_[last_fault_].label =
+                scene::fault_mark(event.time, last_action_, last_targets_, language).label;
         }
-        if (!by_role.empty() && entries_[last_fault].time != event.time) by_role = {};
-        if (!by_role.empty() && (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
-                                 std::holds_alternative<trace::NodePaused>(event.payload)))
-            entries_[last_fault].label =
-                scene::fault_mark(event.time, std::exchange(by_role, {}),
-                                  recording.names().text(event.node), language)
-                    .label;
         if (const auto* entered = std::get_if<trace::RunPhase>(&event.payload))
             is_audited = entered->phase >= trace::Phase::audit;
         if (is_audited) continue;
@@ -126,6 +159,9 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
                 is_past(mark.event) || (future == Future::faults && is_planned))
                 state.marks.push_back(mark);
         }
+    // When it ends is part of the future.
+    for (scene::TimelineMark& mark : state.marks)
+        if (mark.until > state.horizon) mark.until = state.horizon;
     return state;
 }
 

@@ -1,6 +1,8 @@
 #pragma once
 // A recording on the transport bar: the marks on its timeline, and what a press there does.
 
+#include <map>
+#include <set>
 #include "sim/picture/stage/transport.h"
 #include "sim/screen/playback/playhead.h"
 
@@ -24,7 +26,14 @@ public:
                                   core::Instant seen = {}) const;
 
 private:
+    void add_fault(const trace::Event& event, scene::MarkKind kind, const Recording& recording);
+
     std::string language_;
+    std::map<trace::EventId, std::size_t> bars_;  // by firing: the place in `entries_`
+    std::set<std::int32_t> with_handles_;
+    /// Of the latest mark of a fault. Faults that strike together share it.
+    std::size_t last_fault_ = 0;
+    std::string last_action_, last_targets_;
     std::vector<scene::TimelineMark> entries_;
     std::vector<scene::TimelineMark> harms_;
     std::size_t place_ = 0;  // the next to read

@@ -105,6 +105,7 @@ public:
     void pause();
     void toggle();
     bool playing() const { return playing_; }
+    bool has_played() const { return has_played_; }
     /// Plays to `stop`, which becomes the horizon, at `pace` times the ordinary speed, and pauses
     /// there with `on_reached_stop`.
     void play_to(const Position& stop, double pace = 1);
@@ -214,6 +215,7 @@ private:
     core::Duration hop_;
     double hop_seconds_ = hop_seconds_default;
     bool playing_ = false;
+    bool has_played_ = false;
     bool express_ = false;
     bool is_real_time_ = false;
     bool reduced_motion_ = false;

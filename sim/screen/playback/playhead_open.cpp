@@ -11,6 +11,7 @@ namespace brokerscope::sim {
 void Playhead::take_over(Playhead& earlier) {
     hop_seconds_ = earlier.hop_seconds_;
     playing_ = earlier.playing_;
+    has_played_ = earlier.has_played_;
     is_real_time_ = earlier.is_real_time_;
     reduced_motion_ = earlier.reduced_motion_;
     slowdown_ = earlier.slowdown_;

@@ -93,7 +93,7 @@ double Playhead::rate() const {
 
 void Playhead::play() {
     if (playing_ || at_end()) return;
-    playing_ = true;
+    playing_ = has_played_ = true;
     clock_ = time_;
     on_playing_changed(true);
 }

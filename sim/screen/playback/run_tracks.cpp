@@ -1,7 +1,6 @@
 #include "sim/screen/playback/run_tracks.h"
 
 #include "sim/language/speech.h"
-#include "sim/picture/scene/timeline/timeline.h"
 #include "sim/scenario/format/forms.h"
 
 #include <algorithm>
@@ -10,6 +9,16 @@
 namespace brokerscope::sim {
 
 namespace {
+
+struct RunTracks {
+    using Point = scene::Track::Point;
+    std::string partition;
+    core::Instant end;
+    std::vector<scene::Track::Span> leaders = {};
+    std::string group = {};
+    std::vector<Point> lag = {};
+    std::vector<Point> latency = {};
+};
 
 class TrackReader {
 public:
@@ -42,44 +51,7 @@ private:
     template <class Fact>
     void on(const Fact&, const trace::Event&) {}
 
-    void on(const trace::FaultFired& fired, const trace::Event& event) {
-        if (scene::mark_of(event, names_) != scene::MarkKind::fault) return;
-        const std::string_view action = names_.text(fired.action);
-        const std::string_view target = names_.text(fired.target);
-        // Bars that start together would hide each other. A role is named only when it is hit.
-        const bool is_simultaneous = !tracks_.faults.empty() &&
-                                     tracks_.faults.back().from == now_ && action == last_action_ &&
-                                     !last_targets_.contains('(') && !target.contains('(');
-        if (is_simultaneous) {
-            last_targets_ = say_("{}, {}", last_targets_, target);
-        } else {
-            last_targets_ = target;
-            tracks_.faults.push_back({now_, now_, {}});
-        }
-        const std::string label =
-            scene::fault_mark(now_, action, last_targets_, say_.language()).label;
-        tracks_.faults.back().label = label.empty() ? std::string(action) : label;
-        firings_[event.id] = tracks_.faults.size() - 1;
-        last_action_ = action;
-    }
-    void on(const trace::FaultEnded&, const trace::Event& event) {
-        if (const auto found = firings_.find(event.cause); found != firings_.end())
-            tracks_.faults[found->second].to = now_;
-    }
-    void on(const trace::NodeCrashed&, const trace::Event& event) {
-        // A fault may name a role, but its label names the node.
-        if (!tracks_.faults.empty() && tracks_.faults.back().from == now_ &&
-            !tracks_.faults.back().is_outage &&
-            (last_action_ == "crash" || last_action_ == "power-loss")) {
-            RunTracks::Span& fault = tracks_.faults.back();
-            fault.is_outage = true;
-            if (fault.label.contains('('))
-                fault.label =
-                    scene::fault_mark(now_, last_action_, names_.text(event.node), say_.language())
-                        .label;
-        }
-        end_leadership(event.node);
-    }
+    void on(const trace::NodeCrashed&, const trace::Event& event) { end_leadership(event.node); }
     void on(const trace::NodeStopped&, const trace::Event& event) { end_leadership(event.node); }
     void on(const trace::FollowerStarted& started, const trace::Event& event) {
         if (started.partition == partition_) end_leadership(event.node);
@@ -144,9 +116,6 @@ private:
     Speech say_;
     std::optional<trace::Partition> partition_;
     core::Instant now_;
-    std::map<trace::EventId, std::size_t> firings_;
-    std::string_view last_action_;
-    std::string last_targets_;
     std::optional<trace::Name> leader_;
     std::vector<RunTracks::Point> watermarks_;
     std::map<trace::Name, std::vector<RunTracks::Point>> commits_;
@@ -155,7 +124,8 @@ private:
 
 }  // namespace
 
-RunTracks tracks_of(const Recording& recording, std::string partition, std::string_view language) {
+std::vector<scene::Track> tracks_of(const Recording& recording, std::string partition,
+                                    std::string_view language) {
     const std::vector<scenario::Topic>& topics = recording.scenario().cluster.topics;
     if (partition.empty() && !topics.empty()) partition = topics.front().name;
     if (!partition.contains('/')) partition += "/0";
@@ -165,7 +135,16 @@ RunTracks tracks_of(const Recording& recording, std::string partition, std::stri
     for (std::size_t place = 0; place < reader.size(); ++place)
         collector.on_event(reader.at(place));
     collector.finish();
-    return tracks;
+    const Speech say(language);
+    std::vector<scene::Track> rows;
+    if (!tracks.leaders.empty())
+        rows.push_back(
+            {"leaders", say("Leader of {}", tracks.partition), std::move(tracks.leaders)});
+    if (!tracks.lag.empty())
+        rows.push_back({"lag", say("Lag of {}", tracks.group), {}, std::move(tracks.lag)});
+    if (!tracks.latency.empty())
+        rows.push_back({"latency", say("Produce latency"), {}, std::move(tracks.latency), true});
+    return rows;
 }
 
 }  // namespace brokerscope::sim

@@ -12,6 +12,7 @@ std::string title_of(const ListedProblem& problem);
 bool can_be_rerun(const ListedProblem& problem);
 
 /// With `#2` for `shop/2`, where that is what its card says.
-std::string as_on_cards(std::string text, const scenario::Scenario& scenario);
+std::string as_on_cards(std::string text, const scenario::Scenario& scenario,
+                        std::string_view topic = {});
 
 }  // namespace brokerscope::sim

@@ -5,6 +5,7 @@
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/view/records/program_account.h"
 #include "sim/picture/scene/sentences/harm_words.h"
+#include "sim/picture/scene/visible.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/screen/problems/problem_words.h"
 #include "sim/tell/report/account_text.h"
@@ -80,7 +81,7 @@ Problems::Problems(std::shared_ptr<const Recording> recording, std::vector<Liste
 }
 
 std::string Problems::label_of(std::string text) const {
-    return as_on_cards(std::move(text), recording_->scenario());
+    return as_on_cards(std::move(text), recording_->scenario(), diagnosis_ ? topic_ : "");
 }
 
 std::vector<std::string> Problems::account(std::string_view language) const {
@@ -140,9 +141,10 @@ void Problems::set_diagnosis(Diagnosis diagnosis) {
         std::ranges::copy(next->checks, std::back_inserter(list_.front().checks));
         next = list_.erase(next);
     }
-    diagnosis.headline = label_of(diagnosis.headline);
-    for (PlainAnswer::Step& step : diagnosis.steps) step.text = label_of(step.text);
-    diagnosis_ = std::move(diagnosis);
+    Diagnosis& own = diagnosis_.emplace(std::move(diagnosis));
+    topic_ = staging().zoomed_topic();
+    own.headline = label_of(own.headline);
+    for (PlainAnswer::Step& step : own.steps) step.text = label_of(step.text);
 }
 
 const ListedProblem& Problems::problem() const {
@@ -211,6 +213,53 @@ trace::EventId Problems::event() const {
     return reader.size() == 0 ? trace::no_event : reader.at(reader.size() - 1).id;
 }
 
+/// What the answer does not name gives its room to what it does.
+void Problems::fold_the_rest(stage::Options& options) const {
+    const scenario::Cluster& cluster = recording_->scenario().cluster;
+    const auto names_any = [](const std::string& text, const auto& nodes) {
+        return std::ranges::any_of(nodes, [&](const auto& node) { return text.contains(node.id); });
+    };
+    bool needs_replicas = names_any(diagnosis_->cause, cluster.brokers);
+    bool needs_controllers = names_any(diagnosis_->cause, cluster.controllers);
+    TraceReader reader(recording_->store());
+    for (const PlainAnswer::Step& step : diagnosis_->steps) {
+        options.steps.emplace_back(step.event, step.text);
+        const trace::Event& event = reader.at(reader.lower_bound(step.event));
+        // One log shows a write as well as three do.
+        needs_replicas |= names_any(step.text, cluster.brokers) &&
+                          !std::holds_alternative<trace::BatchAppended>(event.payload);
+        needs_controllers |= names_any(step.text, cluster.controllers);
+    }
+    options.folds_controllers = !needs_controllers;
+    // A stall or a loss in the log is a matter of replicas, whoever the steps name.
+    const Harm* harm = shown_harm();
+    if (!needs_replicas && harm != nullptr && harm->is_on_a_card() &&
+        harm->kind != Harm::Kind::lost)
+        options.set(stage::Layer::replicas, false);
+}
+
+trace::EventId Problems::opening() const {
+    if (chosen_) return event();
+    // The last kind of thing that happens is usually how the cluster has recovered.
+    TraceReader reader(recording_->store());
+    std::set<std::size_t> kinds;
+    trace::EventId news = trace::no_event;
+    trace::EventId work = trace::no_event;
+    bool has_fault = false;
+    for (std::size_t place = reader.lower_bound(core::Instant{}); place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        const auto* phase = std::get_if<trace::RunPhase>(&event.payload);
+        if (phase != nullptr && phase->phase >= trace::Phase::audit) break;
+        has_fault |= std::holds_alternative<trace::FaultFired>(event.payload);
+        if (has_fault && scene::is_notable(event) && kinds.insert(event.payload.index()).second)
+            news = event.id;
+        if (std::holds_alternative<trace::BatchAcknowledged>(event.payload) ||
+            std::holds_alternative<trace::RecordProcessed>(event.payload))
+            work = event.id;
+    }
+    return news != trace::no_event ? news : work;
+}
+
 stage::Options Problems::staging() const {
     stage::Options options;
     if (problem().question.check == crash_test_check) options.program = recording_->program();
@@ -251,6 +300,7 @@ stage::Options Problems::staging() const {
             std::holds_alternative<trace::RecordProcessed>(event.payload))
             workers.insert(event.node);
     if (workers.size() > 1) options.set(stage::Layer::effects, true);
+    if (diagnosis_ && !diagnosis_->steps.empty()) fold_the_rest(options);
     return options;
 }
 

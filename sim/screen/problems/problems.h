@@ -20,6 +20,10 @@ public:
 
     /// Nothing: the run's summary is open.
     std::optional<std::size_t> chosen() const { return chosen_; }
+    /// Its own, and then those that follow from it. None if no problem is chosen.
+    std::vector<std::string> checks() const {
+        return chosen_ ? problem().checks : std::vector<std::string>{};
+    }
     /// The one that the user has asked about; empty: the problem's own example.
     const std::string& record() const { return record_; }
     void choose(std::optional<std::size_t> problem, std::string record = {});
@@ -35,6 +39,10 @@ public:
 
     /// Where a replay slows down: at the chosen problem, at its steps, and at the other problems.
     std::vector<core::Instant> landmarks() const;
+
+    /// Where the run is best shown at first: at the chosen problem, or else after its faults have
+    /// been dealt with. `no_event`: at its start.
+    trace::EventId opening() const;
 
     // These are about the chosen problem. Pre: there is one.
     /// A sentence about its example; empty if its title says the same.
@@ -55,6 +63,7 @@ private:
     std::optional<std::size_t> problem_of(const Harm& harm) const;
     const std::vector<std::string>& shown_records() const;
     const Harm* shown_harm() const;
+    void fold_the_rest(stage::Options& options) const;
     core::Instant time_of(trace::EventId event) const;
 
     std::shared_ptr<const Recording> recording_;
@@ -63,6 +72,7 @@ private:
     std::string record_;
     std::vector<std::string> asked_records_;  // `record_`, if there is one
     std::optional<Diagnosis> diagnosis_;
+    std::string topic_;  // that the stage shows for it; its cards tell only its producers apart
 };
 
 }  // namespace brokerscope::sim

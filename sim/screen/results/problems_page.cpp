@@ -1,7 +1,7 @@
 #include "sim/screen/results/problems_page.h"
 
+#include <set>
 #include "core/base/assert.h"
-#include "sim/picture/scene/timeline/timeline.h"
 #include "sim/screen/files/opening.h"
 #include "sim/screen/problems/problem_words.h"
 #include "sim/tell/report/account_text.h"
@@ -9,6 +9,23 @@
 namespace brokerscope::sim::ui {
 
 namespace {
+
+std::string seconds_text(core::Instant time, int decimals) {
+    return fmt::format("{:.{}f} s", static_cast<double>(time.ns) / 1e9, decimals);
+}
+
+/// As few as tell most of the steps apart. Two that follow at once may share a time.
+int decimals_for(const std::vector<Diagnosis::Step>& steps) {
+    constexpr int most = 3;
+    const auto distinct = [&](int decimals) {
+        std::set<std::string> texts;
+        for (const Diagnosis::Step& step : steps) texts.insert(seconds_text(step.time, decimals));
+        return texts.size();
+    };
+    int decimals = 1;
+    while (decimals < most && 2 * distinct(decimals) <= distinct(most)) ++decimals;
+    return decimals;
+}
 
 class ProblemsWriter {
 public:
@@ -41,7 +58,11 @@ private:
 
     void details(const ListedProblem& problem) {
         const Diagnosis* diagnosis = problems_.diagnosis();
-        page_.add_text(problems_.headline(), Tone::plain, "headline");
+        // The title and the steps say the same, unless the user has asked about one record.
+        const bool is_told = problem.count > 0 && diagnosis != nullptr &&
+                             !diagnosis->cause.empty() && !diagnosis->steps.empty() &&
+                             problems_.record().empty();
+        if (!is_told) page_.add_text(problems_.headline(), Tone::plain, "headline");
         if (diagnosis != nullptr) {
             page_.add_text(diagnosis->cause, Tone::plain, "cause");
             steps(*diagnosis);
@@ -66,11 +87,12 @@ private:
     void steps(const Diagnosis& diagnosis) {
         if (diagnosis.steps.empty()) return;
         const std::optional<std::size_t> current = problems_.step_at(state_.now);
+        const int decimals = decimals_for(diagnosis.steps);
         Block& list = page_.add(Kind::column, "steps");
         for (std::size_t i = 0; const Diagnosis::Step& step : diagnosis.steps) {
             Block& entry = list.add(Kind::entry, fmt::format("step-{}", i + 1), step.text,
                                     {Verb::go_to_step, std::to_string(step.event.value)});
-            entry.label = scene::clock_text(step.time);
+            entry.label = seconds_text(step.time, decimals);
             entry.is_on = current == i++;
         }
     }
@@ -91,9 +113,8 @@ private:
     void fix(const Diagnosis& diagnosis) {
         Block& card = page_.add(Kind::card, "fix");
         card.tone = Tone::primary;
-        card.add_text(say_("Fix"), Tone::title);
-        card.add_text(diagnosis.advice, Tone::plain, "advice");
-        card.add_text(diagnosis.result, Tone::quiet);
+        card.add_text(say_("Fix: ") + diagnosis.advice, Tone::title, "advice");
+        card.add_text(diagnosis.result);
         card.add_text(diagnosis.caveats, Tone::quiet);
         if (diagnosis.fix) {
             Block& buttons = card.add(Kind::row);
@@ -104,6 +125,10 @@ private:
             card.add(Kind::row).add(Kind::button, "findFix", say_("Look for a fix"),
                                     {Verb::find_fix});
         }
+        if (!problems_.recording()->was_served())
+            card.add(Kind::button, "searchFaults", say_("Search for other failures"),
+                     {Verb::open_search})
+                .tone = Tone::link;
     }
 
     void summary() {
@@ -118,6 +143,12 @@ private:
         if (state_.is_original) page_.add_text(run.scenario().summary.in(language));
         for (const std::string& line : problems_.account(language))
             page_.add_text(line, Tone::quiet);
+        // Whether it was luck or the configuration.
+        for (const GuaranteeRow& row : run.report().guarantees)
+            if (problems_.list().empty() && !run.report().faults.empty())
+                page_.add_text(
+                    row.title() + " " + guarantee_text(row, run.report().account, language),
+                    Tone::quiet);
         offer("playRun", msg("Play from the start"), Verb::play_from_start);
         if (run.was_served()) return;
         offer("searchOthers", msg("Search for other failures"), Verb::open_search);

@@ -53,18 +53,25 @@ int rank_of(const CoverageTable::Row& row, bool has_storms) {
 
 }  // namespace
 
+std::string_view guarantee_against(std::string_view check) {
+    constexpr std::pair<Check, std::string_view> by_check[] = {
+        {Check::lost_acked, "at-least-once"},    {Check::lost_effect, "at-least-once"},
+        {Check::lost_delivery, "at-least-once"}, {Check::order_key, "key-order"},
+        {Check::order_global, "total-order"},    {Check::dup_effect, "effectively-once"}};
+    for (const auto& [own, guarantee] : by_check)
+        if (check == own) return guarantee;
+    return {};
+}
+
 std::string usual_guarantee(const scenario::Scenario& story) {
     for (const scenario::ExpectedGuarantee& guarantee : story.expect.guarantees)
         if (std::ranges::count(searched_guarantees, to_string(guarantee.name)) > 0)
             return std::string(to_string(guarantee.name));
     // A check that the scenario names is what its author cares about.
-    constexpr std::pair<Check, std::string_view> by_check[] = {
-        {Check::order_key, "key-order"},
-        {Check::order_global, "total-order"},
-        {Check::dup_effect, "effectively-once"}};
     for (const scenario::Expectation& one : story.expect.checks)
-        for (const auto& [check, guarantee] : by_check)
-            if (one.name == check) return std::string(guarantee);
+        if (const std::string_view guarantee = guarantee_against(one.name);
+            !guarantee.empty() && guarantee != searched_guarantees.front())
+            return std::string(guarantee);
     return std::string(searched_guarantees.front());
 }
 

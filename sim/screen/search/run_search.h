@@ -19,6 +19,9 @@ inline constexpr auto searched_guarantees =
     std::to_array<std::string_view>({"at-least-once", "at-most-once", "effectively-once",
                                      "exactly-once", "key-order", "total-order"});
 
+/// The one of those that rules out what this check finds; empty if none does.
+std::string_view guarantee_against(std::string_view check);
+
 struct SearchQuestion {
     std::string guarantee;        ///< one of `searched_guarantees`
     bool has_all_models = false;  ///< else the scenario's own, or one-broker, network and clients

@@ -59,7 +59,15 @@ void fill_coverage(Table& table, const CoverageTable& coverage) {
 
 }  // namespace
 
+void SearchState::start_from(const std::vector<std::string>& checks) {
+    const auto first = std::ranges::find_if(
+        checks, [](const std::string& check) { return !guarantee_against(check).empty(); });
+    if (first != checks.end() && !has_chosen && !report && !is_running)
+        question.guarantee = guarantee_against(*first);
+}
+
 bool SearchState::choose(const Action& action) {
+    has_chosen |= action.verb == Verb::set_guarantee;
     if (action.verb == Verb::set_guarantee && action.number() < searched_guarantees.size())
         question.guarantee = searched_guarantees[action.number()];
     else if (action.verb == Verb::set_faults)

@@ -19,7 +19,10 @@ struct SearchState {
     bool is_stale = false;
     std::string searched_branch = {};  ///< its name, where the user sees such names
     bool shows_minimized = false;
+    bool has_chosen = false;  ///< the guarantee, by hand
 
+    /// Until the user chooses a guarantee or searches, it is the one that these checks are about.
+    void start_from(const std::vector<std::string>& checks);
     /// Takes the choice of a guarantee or of the faults. False for any other action.
     bool choose(const Action& action);
 };

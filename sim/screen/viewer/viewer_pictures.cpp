@@ -41,6 +41,8 @@ scene::DrawList Viewer::draw_stage(const Pane& pane, const scene::Look& look) {
     if (is_document_) {
         options.scores = scores_of(pane.run).at(pane.run.view().last_event());
         options.zoom_hides_clients = true;
+        options.is_at_rest =
+            !pane.run.has_played() && (pane.other == nullptr || !pane.other->has_played());
     }
     if (pane.stage_live)
         pane.stage_live(options);

@@ -98,8 +98,7 @@ TEST_F(ActingTest, what_is_thrown_away_breaks_where_it_flew_and_the_timeline_mar
         const auto& marks = window.timeline().canvas().list().entities;
         EXPECT_TRUE(std::ranges::any_of(marks, [&](const sim::scene::Entity& mark) {
             return mark.kind == sim::scene::EntityKind::event &&
-                   (mark.name + mark.description).find(when + " response lost") !=
-                       std::string::npos;
+                   (mark.name + mark.description).contains(when + " The network drops");
         })) << when;
     }
 }
@@ -144,6 +143,7 @@ TEST_F(ActingTest, a_short_twitch_of_the_hand_does_nothing) {
 TEST_F(ActingTest, every_kind_of_thing_has_acts_that_replay) {
     const sim::Flight answer = stand_at_an_answer();
     const core::Instant moment = workspace.playback()->time();
+    lines({"click button:layers", "click button:show:replicas", "key Escape"});
     const QString acts[] = {
         QStringLiteral("node:broker-1 crash/for-2s"),
         QStringLiteral("node:broker-2 power-loss/keep-none"),

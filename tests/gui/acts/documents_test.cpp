@@ -84,7 +84,7 @@ TEST_F(Documents, a_setting_fixes_the_loss_and_is_undone) {
 TEST_F(Documents, a_failing_cell_opens_its_minimized_run_on_its_problem) {
     lines({"open loss-acks1-crash", "key F3", "expect at-least-once fails in", "expect Never tried",
            "expect own faults were left out", "click button:failure-1",
-           "expect was acknowledged, and then lost", "expect In the branch"});
+           "expect acknowledged record", "expect In the branch"});
     EXPECT_NE(score("lost"), "0");
     EXPECT_EQ(workspace.branches().size(), 2U);
     const std::uint64_t own = workspace.branches().front().recording->hash();
@@ -166,7 +166,7 @@ TEST_F(Documents, the_audit_finds_a_loss_and_shows_it) {
     lines({"click button:door-audit", "click button:auditRun", "expect Paste or add",
            "click widget:auditText", "type acks=1", "click button:auditRun", "expect acks=all"});
     window.findChild<QAbstractButton*>(u"auditWatch-1"_s)->click();
-    lines({"wait idle", "expect was acknowledged, and then lost", "click button:door-audit",
+    lines({"wait idle", "expect acknowledged record", "click button:door-audit",
            "expect Save the report"});
     window.findChild<QWidget*>(u"auditText"_s)->setFocus();
     lines({"type 1", "refuse Save the report"});

@@ -196,6 +196,23 @@ TEST_F(EditedFile, any_typing_actions_pages_and_restarts_keep_the_text_and_the_a
     }
 }
 
+TEST_F(EditedFile, dragging_the_end_of_a_fault_changes_its_length_and_keeps_the_comments) {
+    act();
+    const auto length_of = [&](std::size_t fault) {
+        const auto story = sim::load(window.editing().whole(), "en").value();
+        return std::get<sim::scenario::Latency>(story.faults.at(fault).end).first;
+    };
+    lines({"wait idle", "drag fault-end:1 -200,0", "wait idle"});
+    EXPECT_LT(length_of(1), core::seconds(14));
+    EXPECT_GT(length_of(1), core::seconds(5));
+    EXPECT_TRUE(window.editing().text().contains(u"# for speed"_s));
+    lines({"drag fault-end:2 100,0", "wait idle"});
+    EXPECT_GT(length_of(2), core::seconds(3));
+    EXPECT_EQ(faults_in(workspace), 3U);
+    workspace.undo();
+    EXPECT_EQ(length_of(2), core::seconds(2));
+}
+
 TEST_F(EditedFile, a_variant_has_the_unsaved_text_the_typing_and_the_actions) {
     gui::Editing& editing = window.editing();
     editing.setText(editing.text() +

@@ -45,7 +45,7 @@ private:
 
 TEST_F(LiteralText, an_ampersand_in_a_menu_is_no_mnemonic) {
     openScenario();
-    lines({"click button:compare"});
+    lines({"key Ctrl+D"});
     const auto* item = window.findChild<QAction*>(u"variant:other"_s);
     ASSERT_NE(item, nullptr);
     EXPECT_TRUE(QKeySequence::mnemonic(item->text()).isEmpty());

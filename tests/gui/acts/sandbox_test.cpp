@@ -55,7 +55,7 @@ TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
     lines({"click button:break", "wait idle", "wait 30s", "click button:score:lost",
            "click button:explain", "wait idle", "expect #5 was acknowledged",
            "expect before the record was replicated", "click button:step:0", "expect stores #5",
-           "click button:trace", "wait idle", "expect was acknowledged, and then lost"});
+           "click button:trace", "wait idle", "expect acknowledged record"});
     EXPECT_TRUE(workspace.followed().starts_with("producer-1/"));
     lines({"click button:sandbox", "key Escape"});
     EXPECT_GT(model().account().scores()[sim::Score::lost], 0) << "the sandbox is as it was left";
@@ -117,7 +117,7 @@ TEST_F(SandboxWindow, a_replay_has_the_same_faults_keys_and_transport_bar) {
            "expect crashed at 0.012 s", "click button:undo", "refuse crashed at",
            "click button:isolate", "key Escape", "click node:broker-2"});
     EXPECT_FALSE(workspace.canUndo()) << "Escape has put the tool down";
-    lines({"click button:isolate", "click node:broker-2", "expect isolated", "click button:restart",
+    lines({"click button:isolate", "click node:broker-2", "expect isolated", "key 5",
            "click node:broker-2"});
     EXPECT_EQ(window.world().stage().list().find("node:broker-2")->description, "up");
 }

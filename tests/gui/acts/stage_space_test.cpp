@@ -47,9 +47,8 @@ TEST_F(StageSpace, more_branches_take_no_more_height_and_all_can_be_reached) {
     EXPECT_EQ(window.world().height(), height);
     lines({"click button:branches", "choose branch:0"});
     EXPECT_EQ(workspace.currentBranch(), 0);
-    lines({"click button:branches", "choose branch:2", "resize 1920x1080"});
+    lines({"click button:branches", "choose branch:2"});
     EXPECT_EQ(workspace.currentBranch(), 2);
-    EXPECT_NE(window.timeline().canvas().list().find("branch:0"), nullptr);
 }
 
 TEST_F(StageSpace, the_differences_take_only_the_height_of_their_rows) {

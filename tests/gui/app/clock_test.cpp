@@ -86,17 +86,21 @@ TEST_F(Clock, one_hop_takes_as_long_as_it_says) {
 
 TEST_F(Clock, says_when_it_is_slower_and_when_it_passes_over_a_gap) {
     line(u"key Space"_s);
-    const auto until = [&](const QString& sign, bool there) {
+    const auto until = [&](std::string_view words, bool there) {
+        const auto is_said = [&] {
+            const auto* said = window.timeline().canvas().list().find("mark:pace");
+            return said != nullptr && said->name == words;
+        };
         for (int frame = 0; frame < 60 * 120 && workspace.playback()->playing(); ++frame) {
-            if (pace().contains(sign) == there) return true;
+            if (is_said() == there) return true;
             window.advance(1.0 / 60);
         }
-        return pace().contains(sign) == there;
+        return is_said() == there;
     };
-    EXPECT_TRUE(until(u"×⅓"_s, true)) << "the answer is lost";
-    EXPECT_TRUE(until(u"×⅓"_s, false));
-    EXPECT_TRUE(until(u"▶▶"_s, true)) << "the shop waits for half a second";
-    EXPECT_TRUE(until(u"▶▶"_s, false));
+    EXPECT_TRUE(until("slow motion", true)) << "the answer is lost";
+    EXPECT_TRUE(until("slow motion", false));
+    EXPECT_TRUE(until("skipping", true)) << "the shop waits for half a second";
+    EXPECT_TRUE(until("skipping", false));
 }
 
 TEST_F(Clock, a_hand_on_the_timeline_takes_the_picture_along) {

@@ -91,7 +91,7 @@ TEST_F(ProblemsOnScreen, counts_and_lost_records_can_be_clicked) {
     lines({"click button:score:sent", "expect 117 booked once",
            "refuse before the record was replicated", "key End", "click button:score:lost",
            "expect before the record was replicated",
-           "click mark:lost:cashier/46:payments/1@broker-3", "expect broker-2 stores cashier/46",
+           "click mark:lost:cashier/46:payments/1@broker-3", "expect broker-2 stores #46",
            "click node:broker-1", "expect Broker ID"});
 }
 
@@ -99,10 +99,9 @@ TEST_F(ProblemsOnScreen, tracks_show_the_outage_of_its_partition_and_zoom_around
     open("marketplace.yaml");
     lines({"expect Leader of payments/1",
            "expect 0.000 s broker-2, 8.600 s no leader, 18.125 s broker-3",
-           "expect 8.600 s broker-2 crashed", "expect Lag of ledger", "expect Produce latency"});
-    for (int i = 0; i < 8; ++i) lines({"click button:tracks-in"});
-    lines(
-        {"expect 18.069 s – 18.181 s", "click button:tracks-out", "key Home", "click track-time"});
+           "expect broker-2 crashed", "expect Lag of ledger", "expect Produce latency"});
+    for (int i = 0; i < 8; ++i) lines({"click button:axis:+"});
+    lines({"click button:axis:-", "key Home", "click time"});
     EXPECT_NEAR(static_cast<double>(milliseconds()), 112, 1);
 }
 
@@ -142,8 +141,8 @@ TEST_F(ProblemsOnScreen, canceled_reruns_leave_the_steps_and_offer_no_fix) {
 
 TEST_F(ProblemsOnScreen, a_run_without_problems_has_its_summary_and_a_play_button) {
     lines({"open life-of-a-record", "expect No problems in this run"});
+    lines({"expect Charged: 3", "click button:playRun"});
     EXPECT_EQ(milliseconds(), 0);
-    lines({"click button:playRun"});
     EXPECT_TRUE(workspace.playback()->playing());
 }
 

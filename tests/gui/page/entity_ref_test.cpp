@@ -17,7 +17,7 @@ TEST_F(EntityRefTest, each_form_is_read) {
          {"node:broker-1", "link:broker-1~shop", "message:12", "partition:orders/0",
           "replica:orders/0@broker-1", "record:orders/0@broker-1#3", "mark:hw:orders/0@broker-1",
           "mark:disk:full@broker-1", "mark:compacted:orders/0@broker-1#3", "group:billing@billing",
-          "event:812", "time", "branch:0", "button:play"})
+          "event:812", "time", "button:play"})
         EXPECT_TRUE(parseEntity(id, names_)) << id;
     const auto record = parseEntity("record:orders/0@broker-1#3", names_);
     EXPECT_EQ(record->kind, scene::EntityKind::record);

@@ -100,7 +100,7 @@ TEST(Staging, layers_last_from_their_step_on_and_the_titles_name_the_setting) {
 TEST(Staging, of_a_takeaway_is_that_of_the_last_result_or_of_the_recap_step) {
     const LessonPlayer hands = at_the_end_of("ordering/order-consumer-workers.yaml", "many-hands");
     EXPECT_THAT(stage_of(hands), HasSubstr("Thread 2 cust 2 #2 cust 2 #4"));
-    EXPECT_THAT(stage_of(hands, true), HasSubstr("Thread 2 Side effects"));
+    EXPECT_THAT(stage_of(hands, true), HasSubstr("Thread 2 Charged"));
     EXPECT_THAT(
         stage_of(at_the_end_of("patterns/flow-decouple-async.yaml", "one-more-reader"), true),
         HasSubstr("29 skipped"));

@@ -352,7 +352,7 @@ TEST_F(KeptWork, a_problem_opens_where_the_score_has_its_number_and_names_record
     call("diagnose");
     const Json problems = frame()["state"]["problems"];
     EXPECT_EQ(part_of(problems, "problem-1")["text"], "8 records processed more than once");
-    EXPECT_EQ(part_of(problems, "headline")["text"], "mailer emailed #2 more than once.");
+    EXPECT_THAT(part_of(problems, "steps").dump(), HasSubstr("mailer emails #2 again"));
     const Json drawn = frame();
     const Json& entities = drawn["panes"][0]["entities"];
     const auto score = std::ranges::find_if(

@@ -88,6 +88,21 @@ TEST_F(WebEngine, a_phone_has_every_control_of_the_sandbox_within_its_width) {
     EXPECT_GT(controls(390).size(), 40u);
 }
 
+TEST_F(WebEngine, the_first_page_leads_a_newcomer_to_the_story) {
+    open({{"sandbox", ""}});
+    for (const int width : {1366, 390})
+        EXPECT_THAT(frame(0, width).dump(), HasSubstr("New to Kafka? Start here"));
+    EXPECT_EQ(call("press", {{"entity", "button:next-lesson"}})["go"]["lesson"], "why-a-queue");
+}
+
+TEST_F(WebEngine, the_search_starts_from_the_open_problem) {
+    open({{"file", source_path("tests/inputs/files/screen/chain.yaml")}});
+    call("diagnose");
+    call("open-search");
+    EXPECT_THAT(part_of(call("search-more")["page"], "searchResult").dump(),
+                HasSubstr("effectively-once"));
+}
+
 TEST_F(WebEngine, a_lesson_keeps_its_logs_in_a_low_window) {
     open({{"lesson", "when-is-it-safe"}, {"step", 6}});
     const auto records = [&](int width, int height) {

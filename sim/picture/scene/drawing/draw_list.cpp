@@ -61,9 +61,9 @@ void print(std::string& out, const Item& item, const DrawList& list) {
 }  // namespace
 
 std::string_view name_of(EntityKind kind) {
-    constexpr std::string_view names[] = {"node",   "link",   "message", "partition", "replica",
-                                          "record", "mark",   "effect",  "event",     "time",
-                                          "branch", "button", "group"};
+    constexpr std::string_view names[] = {"node",    "link",   "message", "partition",
+                                          "replica", "record", "mark",    "effect",
+                                          "event",   "time",   "button",  "group"};
     return names[static_cast<std::size_t>(kind)];
 }
 

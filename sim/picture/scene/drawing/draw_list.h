@@ -124,7 +124,6 @@ enum class EntityKind : std::uint8_t {
     effect,     ///< `effect:charge@billing`
     event,      ///< `event:812`, a mark on the timeline
     time,       ///< `time`, the timeline's ground
-    branch,     ///< `branch:0`
     button,     ///< `button:…`, a control that is painted
     group,      ///< `group:billing@billing-1`, a consumer group at one of its members
 };

@@ -48,7 +48,6 @@ std::vector<Stroke> strokes_of(Icon icon) {
         case Icon::play: return {{{-5, -8}, {9, 0}, {-5, 8}}};
         case Icon::step_back: return {{{7, -7}, {-3, 0}, {7, 7}, {7, -7}}, {{-7, -7}, {-7, 7}}};
         case Icon::step_forward: return {{{-7, -7}, {3, 0}, {-7, 7}, {-7, -7}}, {{7, -7}, {7, 7}}};
-        case Icon::more: return {{{-9, 0}, {-7, 0}}, {{-1, 0}, {1, 0}}, {{7, 0}, {9, 0}}};
         case Icon::none: break;
     }
     // clang-format on

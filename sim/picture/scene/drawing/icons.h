@@ -20,7 +20,6 @@ enum class Icon : std::uint8_t {
     play,
     step_back,
     step_forward,
-    more,
     plus,
     minus,
     close,

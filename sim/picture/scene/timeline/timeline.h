@@ -1,6 +1,5 @@
 #pragma once
-// Virtual time as a line from the story's beginning to the furthest instant at which the cursor has
-// been, with what happened as marks, and a row a branch.
+// The one time axis of a run: its faults as bars, its problems as signs, and below them any tracks.
 //
 // The picture ends at the horizon: neither the run's length nor a mark behind it can be seen. Its
 // scale is the horizon rounded up to a round number, which says nothing about the run either.
@@ -11,6 +10,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,10 +36,11 @@ struct TimelineMark {
     trace::EventId event = trace::no_event;
     core::Instant time;
     MarkKind kind = MarkKind::fault;
-    std::string word;  ///< in the picture's language; empty: the kind's own
-    std::size_t branch = 0;
-    Icon icon = Icon::none;  ///< in place of the kind's sign
-    std::string label = {};  ///< written above it, if there is room
+    std::string word;                         ///< in the picture's language; empty: the kind's own
+    Icon icon = Icon::none;                   ///< in place of the kind's sign
+    std::string label = {};                   ///< empty: the kind's word
+    std::optional<core::Instant> until = {};  ///< of a fault that lasts, which is drawn as a bar
+    std::vector<std::int32_t> faults = {};    ///< the numbers of those that the bar stands for
 };
 
 /// `action` is a word of the scenario format. A fault without its own icon has no label either.
@@ -56,27 +57,47 @@ bool is_on_purpose(std::string_view action);
 std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTable& names);
 std::string_view word_of(MarkKind kind, std::string_view language);
 
-struct TimelineBranch {
+/// A further row on the same axis. It has spans or points.
+struct Track {
+    struct Span {
+        core::Instant from, to;
+        std::string label;
+        bool is_outage = false;
+    };
+    struct Point {
+        core::Instant time;
+        std::int64_t value = 0;
+    };
+    std::string id;
     std::string name;
-    std::optional<std::size_t> parent;  ///< before it in the list; none: the first
-    core::Instant from;                 ///< where it leaves its parent
-    core::Instant reached;              ///< how far it has been seen
+    std::vector<Span> spans = {};
+    std::vector<Point> points = {};
+    bool is_latency = false;  ///< each point stands alone; otherwise it holds until the next
 };
 
 struct TimelineState {
-    core::Instant start;    ///< of the story
+    core::Instant start;    ///< of the axis
     core::Instant horizon;  ///< furthest cursor; marks behind it are left out
     core::Instant cursor;
     std::vector<TimelineMark> marks;
-    std::vector<TimelineBranch> branches;  ///< empty: one without a name
-    std::size_t current = 0;
-    core::Instant end = {};  ///< of the line, if that is not to follow the horizon
+    core::Instant end = {};  ///< of the axis, if that is not to follow the horizon
     std::string clock = {};  ///< empty: the cursor's `clock_text`
+    std::span<const Track> tracks = {};
+    bool may_move_ends = false;  ///< of the bars
 };
 
-/// Entities: `time` (the ground; pressing it seeks), `event:ID` (a mark), `branch:N` (a row's
-/// name).
-DrawList timeline(const TimelineState& state, const Look& look);
+inline constexpr double track_height = 22;
+/// Without its tracks.
+inline constexpr double timeline_height = 44;
+
+/// The clock starts at `left`, and the axis ends at `right`. The rest is free for buttons.
+/// Entities: `time` (the ground; pressing it seeks), `event:ID` (a mark), `fault-end:N,N…` (the end
+/// of a bar), and `mark:track:ID` (a track's name).
+DrawList timeline(const TimelineState& state, const Look& look, double left = 0,
+                  std::optional<double> right = {});
+
+core::Duration span_of(const TimelineState& state);
+std::string end_entity(const TimelineMark& bar);
 
 /// The instant at `across` (0 to 1) of the entity `time`, between the start and the horizon.
 core::Instant time_at(const TimelineState& state, double across);

@@ -24,7 +24,7 @@ public:
             case MarkKind::loss: return cross(theme_.ink, 0.55);
             case MarkKind::alarm: return letter("A", theme_.out_of_sync, r_);
             case MarkKind::edit: return edit();
-            case MarkKind::violation: return violation();
+            case MarkKind::violation: return harm(HarmSign::other);
             case MarkKind::lost_record: return harm(HarmSign::lost);
             case MarkKind::duplicate: return harm(HarmSign::duplicate);
             case MarkKind::out_of_order: return harm(HarmSign::out_of_order);
@@ -89,12 +89,6 @@ private:
         easel_.polygon({at(0, -1), at(1, 0), at(0, 1), at(-1, 0)}, {.colour = theme_.good},
                        pen(theme_.ground, 1), entity_);
     }
-    void violation() {
-        easel_.box(rect_, 3, {.colour = theme_.ink}, pen(theme_.ground, 1), entity_);
-        const Colour ink = ink_on(theme_.ink, theme_);
-        easel_.line(at(-0.5, -0.5), at(0.5, 0.5), pen(ink, 2), entity_);
-        easel_.line(at(-0.5, 0.5), at(0.5, -0.5), pen(ink, 2), entity_);
-    }
 
     Easel& easel_;
     const Theme& theme_;
@@ -108,11 +102,11 @@ private:
 
 int weight_of(MarkKind kind) {
     switch (kind) {
-        case MarkKind::violation: return 10;
-        case MarkKind::edit: return 9;
-        case MarkKind::lost_record: return 8;
+        case MarkKind::lost_record: return 10;
         case MarkKind::duplicate:
-        case MarkKind::out_of_order: return 7;
+        case MarkKind::out_of_order: return 9;
+        case MarkKind::edit: return 8;
+        case MarkKind::violation: return 7;
         case MarkKind::fault: return 6;
         case MarkKind::election: return 5;
         case MarkKind::truncation: return 4;

@@ -175,6 +175,14 @@ Size card_size(const Pad& pad, const Board& board, Rect cell) {
                          8 * static_cast<double>(static_cast<int>(label_width(pad, board) / 8))),
                 size.height};
     }
+    if (pad.source.emphasis.has_problem && cell.height >= 44 && cell.width >= 106) {
+        // Its records stay in view anyway, so a few neighbors are enough.
+        constexpr double places_least = 7;
+        const double height = std::clamp(
+            std::floor(std::min(cell.height - 66, ((cell.width / places_least) - 5) * 1.1)), 36.0,
+            60.0);
+        return {std::max(std::round(height * 0.9), label_width(pad, board)), height};
+    }
     auto places = static_cast<double>(pad.source.places);
     for (const Row& row : board.rows)
         if (row.main != nullptr)

@@ -41,9 +41,12 @@ std::vector<std::string> title_lines(const Pad& pad, const Shelf& shelf, double 
 /// Where a shelf's cards are, relative to its top left corner.
 struct ShelfPlan {
     ShelfPlan(const Pad& pad, const Shelf& shelf, double width)
-        : card(width < (pad.source.is_live ? 180 : inline_width) ? Size{27, 30}
-               : pad.shows_keys()                                ? Size{40, Pad::two_lines}
-                                                                 : Size{32, 36}) {
+        : card(width < (pad.source.emphasis.has_problem ? 110
+                        : pad.source.is_live            ? 180
+                                                        : inline_width)
+                   ? Size{27, 30}
+               : pad.shows_keys() ? Size{40, Pad::two_lines}
+                                  : Size{32, 36}) {
         constexpr double title_width = 104;
         for (const Card& one : shelf.cards)
             card.width = std::max(card.width, std::ceil(pad.card_width(one.record)));
@@ -265,6 +268,10 @@ void arrange(const Pad& pad, std::vector<Box>& boxes, Rect area, double middle, 
         grow(pad, whole, area.width, 1e6, is_overfull);
         return !pad.source.is_live && stack(pad, whole, area) > area.height + 0.5;
     };
+    if (pad.source.emphasis.is_at_rest)
+        for (Box& box : boxes)
+            std::erase_if(box.shelves,
+                          [](const Shelf& one) { return one.is_queue && one.cards.empty(); });
     if (is_cramped())
         for (Box& box : boxes)
             for (Shelf& shelf : box.shelves)

@@ -48,6 +48,8 @@ std::vector<Card> cards_in_view(const Pad& pad, const Shelf& shelf, std::size_t 
 std::vector<Box> producer_boxes(const Pad& pad, double foot);
 /// Consumers, what their work did, and services.
 std::vector<Box> consumer_boxes(const Pad& pad);
+/// `Charged: 3`
+std::string effect_title(const Pad& pad, std::string_view effect, std::int64_t count);
 /// What a reader did with the records of `partitions`, in order, and which of them it skipped.
 Shelf handled_shelf(const Pad& pad, const Cast::Reader& reader,
                     std::span<const trace::Partition> partitions);

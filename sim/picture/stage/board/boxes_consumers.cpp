@@ -1,6 +1,5 @@
 // Consumers with the records in their memory and their threads, and services. See boxes.h.
 
-#include "sim/picture/scene/record_label.h"
 #include "sim/picture/stage/board/boxes.h"
 #include "sim/scenario/transactions.h"
 
@@ -289,12 +288,8 @@ Box service_box(const Pad& pad, const scenario::Service& service) {
     const auto waiting = std::min<std::int64_t>(counts.open, service.queue);
     Box box{service.id, Icon::broker};
     box.shelves.push_back({pad.say("Waiting: {} of {}", waiting, service.queue)});
-    box.shelves.push_back(
-        {pad.say("{}: {}",
-                 service.effect.empty() ? pad.say("Done")
-                                        : scene::effect_name(service.effect, pad.source.language),
-                 counts.done),
-         Shelf::Need::required, Shelf::Tone::strong});
+    box.shelves.push_back({effect_title(pad, service.effect, counts.done), Shelf::Need::required,
+                           Shelf::Tone::strong});
     if (counts.refused > 0)
         box.shelves.push_back(
             {pad.say("Rejected: {}", counts.refused), Shelf::Need::wanted, Shelf::Tone::harm});

@@ -3,6 +3,7 @@
 #include "sim/judge/view/history/history_writer.h"
 #include "sim/picture/scene/record_label.h"
 #include "sim/picture/stage/board/boxes.h"
+#include "sim/tell/report/account_text.h"
 
 namespace brokerscope::sim::stage {
 namespace {
@@ -90,8 +91,7 @@ private:
             return pad_.say("Processed: {}, redone: {}", count_ - redone_, redone_);
         if (spec->process.effect.empty() || (source_.is_live && reader_.is_share))
             return pad_.say("Processed: {}", count_);
-        return pad_.say("Side effects ({}): {}",
-                        scene::effect_name(spec->process.effect, source_.language), count_);
+        return effect_title(pad_, spec->process.effect, count_);
     }
 
     Card ghost(const Harm& harm) const {
@@ -154,6 +154,16 @@ private:
 };
 
 }  // namespace
+
+std::string effect_title(const Pad& pad, std::string_view effect, std::int64_t count) {
+    std::string done = effect_verb(effect, Tense::past, pad.language);
+    // A language that has one verb for all side effects tells them apart by their names.
+    if (done == effect_verb({}, Tense::past, pad.language) && !effect.empty())
+        done = scene::effect_name(effect, pad.language);
+    else if (done.front() >= 'a' && done.front() <= 'z')
+        done.front() = static_cast<char>(done.front() - 'a' + 'A');
+    return pad.say("{}: {}", done, count);
+}
 
 Shelf handled_shelf(const Pad& pad, const Cast::Reader& reader,
                     std::span<const trace::Partition> partitions) {

@@ -53,6 +53,16 @@ void draw_callout(Pad& pad, Rect area) {
                         pad.say("A bar is as long as its log. Dark: leader. Light: in the ISR. "
                                 "Gray: out of the ISR or down. Click a row to see its records."),
                         pad.quiet(14, Align::centre));
+    else
+        offer_course(pad, area);
+}
+
+double offer_course(Pad& pad, Rect area) {
+    if (!is_untouched(pad.sandbox.script())) return area.y;
+    const Button start{"next-lesson", pad.say("New to Kafka? Start here")};
+    const double width = pad.width_of(start) + 16;
+    pad.button({area.centre().x - (width / 2), area.y + 4, width, 38}, start);
+    return area.y + 50;
 }
 
 void draw_callout(Marks& pad, Rect area, const Callout& callout) {

@@ -18,6 +18,7 @@ enum class Request : std::uint8_t {
     stop_work,      ///< on a search or an explanation
     list_problems,  ///< open the run as a document, on the problem of the `focus()`
     ask_for_value,  ///< then `set_value`
+    learn,          ///< open the next lesson of the course
     choose,         ///< show the `menu()`, and press the entity of the chosen entry
 };
 

@@ -39,6 +39,8 @@ struct Pad : Words, stage::Marks {
 };
 
 void draw_callout(Pad& pad, Rect area);
+/// A way to the first lesson, until the user has changed something. Returns where it ends.
+double offer_course(Pad& pad, Rect area);
 void draw_settings(Pad& pad, Rect area);
 /// The same for a phone. Each of these two starts at the top of `area`, and returns where it ends.
 double stack_settings(Pad& pad, Rect area);

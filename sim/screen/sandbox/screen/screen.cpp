@@ -135,6 +135,7 @@ void Screen::move_in_time(std::string_view id) {
 
 Request Screen::press_button(std::string_view id) {
     if (id == "save") return Request::save;
+    if (id == "next-lesson") return Request::learn;
     if (id == "key") return Request::ask_for_key;
     if (id == "value") return Request::ask_for_value;
     if (const auto* shown = std::get_if<ShownNode>(&state_.subject);

@@ -101,6 +101,7 @@ scene::DrawList Screen::draw_upright(const scene::Theme& theme, std::string_view
     }
     rest.y = draw_stage(pad, rest.y, 0, is_animated);
     rest.y = draw_topics(pad, rest) + 8;
+    rest.y = offer_course(pad, rest);
     rest.y = stack_settings(pad, rest);
     if (stage::Pad marks(list, theme, pad.source); pad.staging.is_menu_open)
         rest.y = stage::draw_layer_menu(marks, rest) + 8;

@@ -1,9 +1,11 @@
 // The timeline as a picture: it ends at the horizon, crowded marks are one, points are instants.
 
 #include "sim/picture/scene/timeline/timeline.h"
+#include "core/base/random.h"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 namespace brokerscope::sim::scene {
@@ -11,8 +13,8 @@ namespace {
 
 constexpr core::Instant at(std::int64_t ms) { return core::Instant{ms * 1'000'000}; }
 
-TimelineMark mark(std::uint64_t event, std::int64_t ms, MarkKind kind, std::size_t branch = 0) {
-    return {.event = trace::EventId{event}, .time = at(ms), .kind = kind, .branch = branch};
+TimelineMark mark(std::uint64_t event, std::int64_t ms, MarkKind kind) {
+    return {.event = trace::EventId{event}, .time = at(ms), .kind = kind};
 }
 
 const Look& look() {
@@ -48,16 +50,37 @@ TEST(Timeline, a_point_is_an_instant_between_start_and_horizon) {
     EXPECT_EQ(time_at(state, 0.5), at(400));
 }
 
-TEST(Timeline, branches_are_rows_with_names) {
-    TimelineState state{.horizon = at(800), .cursor = at(400)};
-    state.branches = {{.name = "main", .reached = at(800)},
-                      {.name = "what-if 1", .parent = 0, .from = at(300), .reached = at(500)}};
-    state.current = 1;
-    state.marks = {mark(5, 300, MarkKind::edit, 1)};
-    const DrawList list = timeline(state, {.theme = light_theme(), .size = {1280, 140}});
-    ASSERT_TRUE(list.find("branch:0") != nullptr && list.find("branch:1") != nullptr);
-    EXPECT_LT(list.find("branch:0")->bounds.y, list.find("branch:1")->bounds.y);
-    EXPECT_NE(list.find("event:5"), nullptr);
+TEST(Timeline, a_bar_has_its_label_and_a_handle_only_where_it_may_be_moved) {
+    TimelineState state{.horizon = at(800), .cursor = at(0)};
+    state.marks = {{.time = at(200), .label = "billing crashed", .until = at(600), .faults = {3}}};
+    EXPECT_EQ(timeline(state, look()).find("fault-end:3"), nullptr);
+    state.may_move_ends = true;
+    const DrawList list = timeline(state, look());
+    const Rect axis = list.find("time")->bounds;
+    EXPECT_NEAR(list.find("fault-end:3")->bounds.centre().x, axis.x + (0.75 * axis.width), 1);
+    EXPECT_TRUE(std::ranges::contains(list.items, "billing crashed", &Item::text));
+}
+
+TEST(Timeline, no_text_covers_another_however_crowded_it_is) {
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+        auto random = core::RandomStream::named(seed, "timeline");
+        TimelineState state{.horizon = at(10'000), .cursor = at(5000), .may_move_ends = true};
+        for (std::uint64_t i = 1; i <= 12; ++i) {
+            TimelineMark& one =
+                state.marks.emplace_back(mark(i, static_cast<std::int64_t>(random.below(9000)),
+                                              static_cast<MarkKind>(random.below(12))));
+            if (one.kind == MarkKind::fault) one.until = one.time + core::milliseconds(900);
+        }
+        const double width = 240 + static_cast<double>(random.below(1600));
+        std::vector<Rect> texts;
+        for (const Item& item :
+             timeline(state, {.theme = light_theme(), .size = {width, 44}}).items) {
+            if (item.text.size() < 2) continue;
+            for (const Rect& other : texts)
+                EXPECT_FALSE(other.intersects(item.rect)) << item.text << ", seed " << seed;
+            texts.push_back(item.rect);
+        }
+    }
 }
 
 TEST(Timeline, clocks_have_three_digits) {

@@ -241,7 +241,7 @@ TEST(Stage, an_effect_is_not_taken_for_that_of_another_record) {
     const DrawList list = stage::draw(film.at(film.end()), {light_theme(), "en", sizes[0]});
     const Entity* effect = list.find("effect:charge@billing");
     ASSERT_NE(effect, nullptr);
-    EXPECT_EQ(effect->description, "Side effects (charge): 12");
+    EXPECT_EQ(effect->description, "Charged: 12");
 }
 
 TEST(Stage, a_record_in_a_readers_hands_can_be_pointed_at) {

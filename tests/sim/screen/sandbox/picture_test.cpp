@@ -28,7 +28,10 @@ protected:
 };
 
 TEST_F(SandboxPicture, the_first_screen_has_few_controls_and_reveals_the_rest) {
-    const auto controls = [&] { return count("button:") - count("button:score:"); };
+    // The link to the course does nothing to the cluster.
+    const auto controls = [&] {
+        return count("button:") - count("button:score:") - count("button:next-lesson");
+    };
     EXPECT_LE(controls(), 27);
     const sim::scene::Rect more = picture().find("button:more")->bounds;
     press({"button:more"});
@@ -56,7 +59,8 @@ TEST_F(SandboxPicture, a_pause_after_a_loss_rings_only_the_lost_record) {
     const sim::scene::DrawList list = picture();
     std::vector<std::string> ringed;
     for (const sim::scene::Item& item : list.items)
-        if (item.fill.colour == sim::scene::light_theme().attention)
+        if (item.fill.colour == sim::scene::light_theme().attention &&
+            list.hit(item.rect.centre())->id != "time")
             ringed.push_back(list.hit(item.rect.centre())->description);
     EXPECT_THAT(ringed, testing::ElementsAre(testing::StartsWith("lost")));
 }

@@ -1,6 +1,6 @@
 // The fault search of a run on the screen.
 
-#include "sim/screen/playback/run_tracks.h"
+#include "sim/screen/playback/marks.h"
 #include "sim/screen/search/run_search.h"
 #include "tests/sim/screen/viewer/runs.h"
 
@@ -55,14 +55,16 @@ TEST(RunSearch, asks_about_the_check_that_the_scenario_names) {
     EXPECT_EQ(usual_guarantee(story), "key-order");
 }
 
-TEST(RunTracks, one_bar_names_all_brokers_that_fail_together) {
+TEST(RunMarks, one_bar_names_all_brokers_that_fail_together) {
     const RunPtr run = shop("all", R"(faults:
   - {at: 1s, do: {power-loss: {node: broker-1}}, for: 2s}
   - {at: 1s, do: {power-loss: {node: broker-2}}, for: 2s}
 )");
-    const RunTracks tracks = tracks_of(*run, "orders/0", "en");
-    ASSERT_EQ(tracks.faults.size(), 1U);
-    EXPECT_EQ(tracks.faults.front().label, "broker-1, broker-2 lost power");
+    auto bars = RunMarks(*run, "en").timeline(Playhead(run), Future::shown).marks;
+    std::erase_if(bars, [](const scene::TimelineMark& one) { return !one.until; });
+    ASSERT_EQ(bars.size(), 1U);
+    EXPECT_EQ(bars.front().label, "broker-1, broker-2 lost power");
+    EXPECT_EQ(bars.front().until, core::Instant{} + core::seconds(3));
 }
 
 TEST(RunSearch, an_unfinished_search_claims_no_pass) {
