@@ -5,6 +5,7 @@ modules:
   - id: story
     title: {en: "A shop's orders", zh: 一家商店的订单}
     question: {en: "New to Kafka? Follow five orders through a cluster that grows in each chapter.", zh: 初学 Kafka？跟着五笔订单，看集群一章一章长大。}
+    story: true
     lessons: [why-a-queue, the-log, commit-and-crash, send-and-retry, share-the-work, a-broker-fails, why-so-fast]
   - id: first-look
     title: {en: First look, zh: 初识}
@@ -85,7 +86,7 @@ tracks:
         question: {en: "What do you gain by putting a queue between two services?", zh: "中间放一个队列，好在哪里？"}
         lessons: [why-a-queue]
         discuss: {en: "Which steps of an app that you use could happen later? Which could not?", zh: "你常用的应用里，哪些步骤可以稍后再做？哪些不行？"}
-        discuss.minutes: 8
+        discuss.minutes: 7
       - id: log
         title: {en: "The log", zh: "日志"}
         question: {en: "Where is a record stored, and for how long?", zh: "消息存在哪里，能存多久？"}
@@ -98,7 +99,7 @@ tracks:
         lessons: [commit-and-crash]
         labs: [lab-charge-twice, lab-wrong-totals]
         discuss: {en: "Which is worse for a payment: a loss or a duplicate?", zh: "对一笔付款来说，丢失和重复哪个更糟？"}
-        discuss.minutes: 10
+        discuss.minutes: 9
       - id: sends
         title: {en: "Failed sends", zh: "发送失败"}
         question: {en: "What does a missing response mean?", zh: "没有响应意味着什么？"}
@@ -111,7 +112,7 @@ tracks:
         lessons: [share-the-work]
         labs: [lab-reorder]
         discuss: {en: "Which key would you choose for transfers between two bank accounts?", zh: "两个银行账户之间的转账，该用什么作键？"}
-        discuss.minutes: 7
+        discuss.minutes: 6
       - id: replicas
         title: {en: "Replicas", zh: "副本"}
         question: {en: "Why was an acknowledged record lost?", zh: "明明说写入成功，怎么还是丢了？"}

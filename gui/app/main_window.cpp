@@ -200,8 +200,9 @@ void MainWindow::layOut() {
     upper_rows->setContentsMargins(0, 0, 0, 0);
     upper_rows->setSpacing(0);
     upper_rows->addWidget(truncationBanner(workspace_, upper));
+    chapters_ = new Canvas(u"chapters"_s, upper);
+    upper_rows->addWidget(chapters_);
     upper_rows->addWidget(across_, 1);
-
     upper_rows->addWidget(timeline_);
     upper_rows->addWidget(lesson_);
 
@@ -235,6 +236,7 @@ void MainWindow::restyle() {
     qApp->setPalette(paletteOf(theme));
     qApp->setStyleSheet(styleSheetOf(theme));
     world_->stage().setRing(accentOf(theme));
+    chapters_->refresh();
     commands_.refresh();
 }
 
@@ -248,6 +250,8 @@ void MainWindow::retranslate() {
     bottom_->setTabText(3, workspace_.say("Search"));
     if (bottom_->count() > bottom_always)
         bottom_->setTabText(bottom_always, workspace_.say("Differences"));
+    chapters_->setAccessibleName(workspace_.say("Chapters"));
+    chapters_->refresh();
     timeline_->canvas().setAccessibleName(workspace_.say("Timeline"));
     if (comparison_->comparing())
         world_->setTitles(comparison_->firstTitle(), comparison_->secondTitle());

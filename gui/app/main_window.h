@@ -226,6 +226,7 @@ private:
     EditPanel* editor_ = nullptr;
     ProblemsPanel* problems_ = nullptr;
     VerdictPanel* verdict_ = nullptr;
+    Canvas* chapters_ = nullptr;
     SearchPanel* search_ = nullptr;
     AuditPage* audit_ = nullptr;
     Acting* acting_ = nullptr;

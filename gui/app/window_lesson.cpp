@@ -13,6 +13,7 @@
 #include "gui/sandbox/sandbox_page.h"
 #include "sim/lessons/publish/written_lesson.h"
 #include "sim/scenario/load.h"
+#include "sim/screen/lesson/chapters.h"
 #include "sim/screen/problems/postmortem.h"
 #include "sim/session/library.h"
 
@@ -72,6 +73,22 @@ void MainWindow::addToolCommands() {
 void MainWindow::connectLesson() {
     teacher_ = std::make_unique<TeacherWindow>(workspace_, *lesson_);
     connect(teacher_.get(), &TeacherWindow::shownChanged, &commands_, &Commands::refresh);
+    chapters_->setFixedHeight(qRound(sim::stage::chapter_strip_height));
+    chapters_->setFocusPolicy(Qt::TabFocus);
+    chapters_->hide();
+    chapters_->setSource([this](sim::scene::Size size) {
+        const auto* player = lesson_->player();
+        return sim::stage::chapter_strip(
+            player != nullptr ? ui::chapters_around(player->lesson().id, lesson_->library(),
+                                                    lesson_->progress(), workspace_.language())
+                              : std::vector<sim::stage::Chapter>{},
+            workspace_.look(size));
+    });
+    connect(chapters_, &Canvas::clicked, this, [this](const QString& entity) {
+        if (const std::string id = fromQt(entity); id.starts_with(sim::stage::chapter_entity))
+            onStartPageAction(
+                {ui::Verb::open_lesson, id.substr(sim::stage::chapter_entity.size())});
+    });
     world_->setTaker([this](const QString& entity) { return pressOnStage(entity); });
     connect(lesson_, &LessonPanel::opened, this, &MainWindow::onLessonOpened);
     connect(lesson_, &LessonPanel::closed, this, &MainWindow::onLessonClosed);
@@ -267,8 +284,11 @@ void MainWindow::onLessonStep() {
 void MainWindow::fitTimeline() {
     constexpr int roomy = 900;
     const auto* player = lesson_->player();
-    timeline_->setHidden(workspace_.presenter() && height() < roomy && player != nullptr &&
-                         player->challenge() == nullptr);
+    const bool is_cramped = workspace_.presenter() && height() < roomy;
+    timeline_->setHidden(player != nullptr && player->challenge() == nullptr &&
+                         (is_cramped || !ui::has_timeline(*player)));
+    chapters_->setVisible(player != nullptr && player->lesson().is_chapter && !is_cramped);
+    chapters_->refresh();
 }
 
 void MainWindow::onLessonClosed() {

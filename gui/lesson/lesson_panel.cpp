@@ -389,6 +389,9 @@ void LessonPanel::refresh() {
         screen, {playback->recording(), playback->view()}, library().glossary, input_,
         {.is_practice = practising_,
          .next = library().next(player_->lesson().id, progress_.track),
+         .discussion = workspace_.presenter()
+                           ? std::string(player_->lesson().discuss.in(workspace_.language()))
+                           : std::string(),
          .votes = votes_[player_->step()],
          .claim = controller_->is_testing_claim() ? std::optional(claim_) : std::nullopt},
         workspace_.speech()));

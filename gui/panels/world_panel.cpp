@@ -43,7 +43,7 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
         side.title->setObjectName(u"title"_s);
         side.title->setContentsMargins(2 * grid, grid / 2, grid, 0);
         side.title->hide();
-        side.canvas->setMinimumSize(240, 120);
+        side.canvas->setMinimumSize(240, 90);
         side.canvas->setSource(
             [this, i](sim::scene::Size size) { return picture(i, shows(), size, true); });
         connect(side.disk, &DiskWatch::changed, side.canvas, &Canvas::refresh);
@@ -113,7 +113,18 @@ void WorldPanel::repaintPictures() {
     for (const Side& side : sides_) side.canvas->refresh();
 }
 
+void WorldPanel::placeSecondRun() {
+    const bool is_below = comparing() && workspace_.viewer().stacks_runs();
+    auto* table = static_cast<QGridLayout*>(layout());
+    table->setRowStretch(3, is_below ? 1 : 0);
+    table->setColumnStretch(1, comparing() && !is_below ? 1 : 0);
+    if (std::exchange(is_stacked_, is_below) == is_below) return;
+    table->addWidget(sides_[1].title, is_below ? 2 : 0, is_below ? 0 : 1);
+    table->addWidget(sides_[1].canvas, is_below ? 3 : 1, is_below ? 0 : 1);
+}
+
 void WorldPanel::refresh() {
+    placeSecondRun();
     const auto [name, words] = namesOf(shows());
     stage().setObjectName(name);
     beside().setObjectName(name + u"Beside"_s);
@@ -158,7 +169,7 @@ void WorldPanel::restage(const sim::stage::Options& staging) {
 
 /// The line between two runs, in the gap that the layout leaves.
 void WorldPanel::paintEvent(QPaintEvent*) {
-    if (comparing())
+    if (comparing() && !is_stacked_)
         QPainter(this).fillRect(beside().x() - 1, 0, 1, beside().geometry().bottom(),
                                 palette().color(QPalette::PlaceholderText));
 }
@@ -177,7 +188,6 @@ void WorldPanel::compareWith(const RecordingPtr& recording, std::function<Positi
         second_ = std::make_unique<sim::Playhead>(recording);
     for (const Side& side : sides_) side.title->setVisible(comparing());
     beside().setVisible(comparing());
-    static_cast<QGridLayout*>(layout())->setColumnStretch(1, comparing() ? 1 : 0);
     setTitles(first_title, second_title);
     refresh();
 }

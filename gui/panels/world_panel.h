@@ -45,7 +45,8 @@ public:
     /// The same, whatever the user has zoomed to.
     void restage(const sim::stage::Options& staging);
 
-    /// A second run at the right, on the clock of the first, each under its title; null: none.
+    /// A second run at the right or below, on the clock of the first, each under its title; null:
+    /// none.
     void compareWith(const RecordingPtr& recording, std::function<Position()> position,
                      const QString& first_title, const QString& second_title);
     bool comparing() const { return second_ != nullptr; }
@@ -80,6 +81,7 @@ private:
                                  bool is_on_screen);
     void followWorkspace();
     void repaintPictures();
+    void placeSecondRun();
     void tellTimes();
     void choose(const QString& entity, Qt::KeyboardModifiers modifiers);
     void askForDisks();
@@ -88,6 +90,7 @@ private:
     std::array<Side, 2> sides_;
     std::unique_ptr<sim::Playhead> second_;
     std::function<Position()> second_position_;
+    bool is_stacked_ = false;
     Canvas* figures_;  ///< over all of it, while there are any
     sim::scene::FigureChart chart_;
     std::function<bool(const QString&)> taker_;

@@ -74,6 +74,7 @@ export class LessonPage implements Page {
     for (const command of this.commands) command.hidden = student !== undefined
     this.element.dataset.phase = phase
     this.element.dataset.step = String(step)
+    this.element.classList.toggle('untimed', !lesson.hasTimeline)
     this.stage.reaches = ['button:', 'node:', 'partition:']
     if (lesson.takesActions) this.stage.reaches.push('message:')
     if (lesson.asksToPoint) this.stage.reaches.push('replica:', 'record:')

@@ -64,6 +64,7 @@ export interface Lesson {
   phase: 'asking' | 'going' | 'told' | 'trying' | 'finished'
   step: number
   asksToPoint: boolean
+  hasTimeline: boolean
   takesActions: boolean
   /** Only in a lab: the ID that has selected its variant. */
   student?: string

@@ -21,8 +21,10 @@ faults:
   - {at: 2.8s, do: {crash: billing}, for: 1.8s}
 expect: {sent: 5, failed: 2}
 variants:
+  - name: direct
+    title: {en: "The shop calls billing", zh: 商店直接调用 billing}
   - name: queue
-    title: {en: "Through a queue", zh: 经过消息队列}
+    title: {en: "The shop puts orders in a queue", zh: 商店把订单放进队列}
     set: &queue
       services: null
       clients.shop: {producer: {max.block.ms: 3s, delivery.timeout.ms: 3s, request.timeout.ms: 1s}, send: {topic: orders, count: 5, start: 1s, every: 1s}}
@@ -32,12 +34,12 @@ variants:
         process: {takes: 500ms, effect: charge, commit: after}
     expect: {acked: 5, failed: 0, lost-effect: 0, dup-effect: 0}
   - name: rush
-    title: {en: "Direct calls", zh: 直接调用}
+    title: {en: "The shop calls billing", zh: 商店直接调用 billing}
     set: {clients.shop.send.every: 10ms}
     faults: []
     expect: {sent: 5, failed: 3}
   - name: rush-queue
-    title: {en: "Through a queue", zh: 经过消息队列}
+    title: {en: "The shop puts orders in a queue", zh: 商店把订单放进队列}
     set:
       services: null
       clients.shop: {producer: {linger.ms: 0}, send: {topic: orders, count: 5, start: 1s, every: 10ms}}
@@ -55,7 +57,7 @@ lesson:
   question: {en: "What does a shop gain by putting a queue in front of billing?", zh: 在扣款服务前面放一个队列，商店能得到什么？}
   minutes: 5
   terms: [async-processing, decoupling, peak-shaving, broker, topic]
-  show: {views: [stage], nodes: [shop, billing], layers: [calls], hide: [leaders, requests]}
+  show: {views: [stage], nodes: [shop, billing], layers: [flow], hide: [leaders, watermarks]}
   steps:
     - say:
         en: "A shop takes five orders. For each one it calls billing, and the customer waits until billing has charged the card."
@@ -76,29 +78,34 @@ lesson:
       reveal:
         en: "They fail. A direct call works only if both sides are up at the same moment."
         zh: 下单失败。直接调用要求双方在同一时刻都正常运行。
-    - say:
-        en: "So we add a message queue: [[kafka]]. It runs on a server that is called a [[broker]], and each of its queues is a [[topic]]."
-        zh: 于是加一个消息队列：[[kafka]]。运行它的服务器叫 [[broker]]，其中每个队列叫一个[[topic]]。
-      focus: [broker-1]
-    - compare: queue
-      from: {node.crashed: {node: billing}}
+    - compare: [direct, queue]
+      until: {batch.acknowledged: {record: shop/4}}
       pace: express
       look: [failed]
+      focus: [shop/3, shop/4]
+      reveal:
+        en: "So we add a message queue: [[kafka]]. It runs on a server that is called a [[broker]], and each of its queues is a [[topic]]."
+        zh: 于是加一个消息队列：[[kafka]]。运行它的服务器叫 [[broker]]，其中每个队列叫一个[[topic]]。
+    - compare: [direct, queue]
+      from: {batch.acknowledged: {record: shop/4}}
+      pace: express
+      look: [failed]
+      focus: [shop/3, shop/4]
       ask:
-        en: "Now the shop puts each order into a queue, and billing takes it from there. Billing crashes again. What happens?"
-        zh: 现在商店把订单放进消息队列，billing 从队列里取。它同样宕机一次，结果呢？
+        en: "Billing is back in a moment. What happens to #3 and #4 in the queue?"
+        zh: billing 马上就会恢复。队列里的 3 号和 4 号订单会怎样？
       answers:
-        - text: {en: "Two orders fail again", zh: 还是有两笔失败}
+        - text: {en: "The shop must send them again", zh: 商店必须重新发送}
           right: {failed: ">= 1"}
-          why: {en: "The shop no longer talks to billing.", zh: 商店已经不再直接访问 billing。}
-        - text: {en: "Two orders are charged late", zh: 有两笔晚一些扣款}
+          why: {en: "The queue has taken them, so the shop is done.", zh: 队列已经接收，商店的事就办完了。}
+        - text: {en: "Billing charges them", zh: billing 会给它们扣款}
           right: {failed: 0, lost-effect: 0}
-        - text: {en: "Two orders are never charged", zh: 有两笔永远不会扣款}
+        - text: {en: "They are gone", zh: 它们丢失了}
           right: {lost-effect: ">= 1"}
           why: {en: "The queue keeps them until billing is back.", zh: 队列会保存它们，直到 billing 恢复。}
       reveal:
-        en: "They wait in the queue. No customer waits for the charge ([[async-processing]]), and the shop works without billing ([[decoupling]])."
-        zh: 订单在队列里等着。顾客不必等扣款，这是[[async-processing]]；商店不再依赖 billing，这是[[decoupling]]。
+        en: "Billing charges them late. No customer waits for the charge ([[async-processing]]), and the shop works without billing ([[decoupling]])."
+        zh: 它们晚一些扣款。顾客不必等扣款，这是[[async-processing]]；商店不再依赖 billing，这是[[decoupling]]。
     - compare: [rush, rush-queue]
       pace: express
       look: [failed]
@@ -121,12 +128,11 @@ lesson:
         en: "Your turn. An order fails unless the broker acknowledges it within 3 s. Crash one machine so that an order fails despite the queue."
         zh: 轮到你了。Broker 在 3 秒内没有确认，下单就算失败。让一台机器宕机，使下单在有队列时也失败。
       in: calm-queue
-      show: {hide: [leaders, requests, watermarks, buffers, causes]}
       goal: {acked: "<= 4"}
       acts: {allow: [crash], on: [broker-1, billing], at.most: 1}
       hints:
         - {en: "Which machine does the shop still talk to?", zh: 商店现在还要和哪台机器通信？}
-        - {en: "Press Crash, and then click broker-1.", zh: 先按“宕机”，再点击 broker-1。}
+        - {en: "Press Crash, and then click the queue.", zh: 先按“宕机”，再点击队列。}
       solution:
         - {at: 1.5s, do: {crash: broker-1}, for: 10s}
       debrief:

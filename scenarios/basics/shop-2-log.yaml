@@ -36,8 +36,8 @@ lesson:
   show: {views: [stage], nodes: [shop, billing], hide: [leaders, requests, watermarks, buffers, acks, score]}
   steps:
     - say:
-        en: "The shop is a [[producer]]: it sends each order as a [[record]] to the topic orders. Each card is one record."
-        zh: 商店是[[producer]]：它把每笔订单作为一条[[record]]，发到主题 orders。每张卡片是一条消息。
+        en: "The shop is a [[producer]]: it sends each order as a [[record]] to the topic orders. Each card is one record: a value with a timestamp."
+        zh: 商店是[[producer]]：它把每笔订单作为一条[[record]]，发到主题 orders。每张卡片是一条消息，带有内容和时间戳。
       until: {record.appended: {record: shop/1}}
       focus: [shop]
       pace: express
@@ -80,8 +80,8 @@ lesson:
       until: {record.processed: {record: shop/5}}
       pace: express
       reveal:
-        en: "Reading removes nothing, so another consumer could read them too. [[retention|Retention]] deletes records by age, after 7 days by default."
-        zh: 读取不删除消息，别的消费者还能再读。消息超过[[retention]]才会删除，默认是 7 天。
+        en: "Reading removes nothing. By default, [[retention|retention]] deletes a record when its timestamp is 7 days old."
+        zh: 读取不删除消息，别的消费者还能再读。时间戳超过[[retention]]（默认 7 天）的消息才会删除。
     - try:
         en: "This topic keeps records for only 20 s (retention.ms). With one action, make sure that an order is never charged."
         zh: 这个主题只保留 20 秒（retention.ms）。只操作一次，让某笔订单永远得不到扣款。
@@ -91,7 +91,7 @@ lesson:
       acts: {allow: [crash, pause], on: billing, at.most: 1}
       hints:
         - {en: "Does retention wait for billing?", zh: 保留时间到了，Broker 会等 billing 吗？}
-        - {en: "Press Other action, click billing, and pause it for 60 s.", zh: 选择“其他操作”，点击 billing，让它暂停 60 秒。}
+        - {en: "Press Crash, and then click billing.", zh: 先按“宕机”，再点击 billing。}
       solution:
         - {at: 1.5s, do: {pause: billing}, for: 60s}
       debrief:

@@ -33,11 +33,15 @@ variants:
     title: {en: "With a check in the database", zh: 在数据库里做幂等检查}
     set: {clients.billing.process.sink: {sqlite: paid, inbox: insert-first}}
     expect: {acked: 5, dup-effect: {charge: 0}, lost-effect: 0, reaches: [record.recognised]}
+  - name: stored
+    title: {en: "Store first, then commit", zh: 先存储，再提交}
+    set: {clients.billing.process.commit: {when: stored, rescan: true}, clients.billing.process.sink: {sqlite: paid}}
+    expect: {acked: 5, dup-effect: {charge: 0}, lost-effect: 0}
 lesson:
   id: commit-and-crash
   title: {en: "3. Lost or charged twice", zh: 三、丢失还是重复}
   question: {en: "Where does a consumer continue after a crash?", zh: 消费者宕机之后，从哪里继续？}
-  minutes: 6
+  minutes: 7
   needs: [the-log]
   terms: [commit, committed-offset, effect, at-least-once, at-most-once, transaction, inbox]
   show: {views: [stage], nodes: [billing], layers: [consumer-code], hide: [leaders, requests, buffers, acks, causes]}
@@ -128,6 +132,13 @@ lesson:
       reveal:
         en: "Nobody. Order 3 comes again, but the insert fails. This [[inbox|deduplication table]] makes the charge idempotent: a repeat changes nothing."
         zh: 没有人。订单 3 又来了，但插入失败。这张[[inbox|去重表]]让扣款变得幂等：重复执行不改变结果。
+    - compare: stored
+      pace: express
+      show: {hide: [leaders, requests, buffers, acks, causes]}
+      look: [dup-effect, lost-effect]
+      reveal:
+        en: "Slow work can come later. Billing stores each order in its own table, and only then commits. After a crash, it finishes that table."
+        zh: 慢的工作可以稍后再做：billing 先把订单存入自己的表，然后才提交。宕机后接着处理这张表。
   takeaway:
     en: "Commit after the work, so that nothing is lost. Store each record's ID in the same transaction as the work, so that nothing is repeated."
     zh: 先处理再提交，保证不丢；在同一个事务里记录消息 ID，保证不重。

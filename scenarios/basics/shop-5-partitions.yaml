@@ -43,13 +43,29 @@ variants:
     title: {en: "By key, and no order is slow", zh: 按消息键分区，每笔订单用时相同}
     set: {clients.shop.send: *keyed, clients.billing.process.takes: 100ms}
     expect: {acked: 5, processed: 5, order-key: 0, order-global: 0}
+  - name: takeover
+    title: {en: "billing-1 crashes", zh: billing-1 宕机}
+    set: {clients.shop.send: *keyed, clients.billing.process.takes: 100ms, 'clients.billing.consumer."session.timeout.ms"': 6s}
+    faults:
+      - {at: 2.9s, do: {crash: billing-1}, for: 30s}
+    expect: {acked: 5, processed: 5, order-key: 0, dup-effect: 0}
+  - name: shipping
+    title: {en: "With a second group", zh: 再加一个消费者组}
+    set:
+      clients.shop.send: *keyed
+      clients.billing.process.takes: 100ms
+      clients.shipping:
+        consumer: {group.id: shipping, auto.offset.reset: earliest}
+        subscribe: orders
+        process: {takes: 100ms, effect: ship, commit: after}
+    expect: {acked: 5, processed: 10, lost-effect: 0, dup-effect: 0}
 lesson:
   id: share-the-work
   title: {en: "5. Partitions and order", zh: 五、分区与顺序}
   question: {en: "How do two consumers share the work, and what happens to the order?", zh: 两个消费者怎样分担工作，顺序又会怎样？}
-  minutes: 6
+  minutes: 8
   needs: [send-and-retry]
-  terms: [partition, consumer-group, key]
+  terms: [partition, consumer-group, key, rebalance]
   show: {views: [stage], nodes: [billing-1, billing-2], layers: [keys, effects], hide: [leaders, requests, watermarks, buffers, acks]}
   steps:
     - say:
@@ -100,8 +116,8 @@ lesson:
           right: {order-key: ">= 1"}
           why: {en: "Equal keys go to the same partition.", zh: 键相同的消息进入同一个分区。}
       reveal:
-        en: "Ben overtakes Ann, but each customer's orders share a partition and stay in order. A global order needs one partition and one consumer."
-        zh: Ben 抢在了 Ann 前面，但同一位顾客的订单同分区、保持有序。全局有序只能用单分区、单消费者。
+        en: "Ben overtakes Ann, but each customer's orders stay in order. A global order needs one producer, one partition and one consumer."
+        zh: Ben 抢在了 Ann 前面，但同一位顾客的订单依然有序。全局有序只能用单生产者、单分区、单消费者。
     - compare: three
       from: {member.joined: {}}
       pace: express
@@ -134,6 +150,28 @@ lesson:
       debrief:
         en: "Across partitions, the order was only luck. Each customer's own orders are still in order."
         zh: 跨分区的顺序只是碰巧。同一位顾客的订单依然有序。
+    - compare: [calm, takeover]
+      until: {record.processed: {}, nth: 5}
+      pace: express
+      show: {hide: [leaders, requests, watermarks, buffers, acks]}
+      look: [processed]
+      ask:
+        en: "billing-1 crashes, and stays down. What happens to the orders in its partition?"
+        zh: billing-1 宕机了，而且迟迟不恢复。它负责的分区里的订单会怎样？
+      answers:
+        - text: {en: "They wait until billing-1 is back", zh: 一直等到 billing-1 恢复}
+          why: {en: "The group notices that its heartbeats have stopped.", zh: 消费者组会发现它的心跳停了。}
+        - text: {en: "billing-2 takes them over", zh: 由 billing-2 接手}
+          right: {processed: 5, lost-effect: 0}
+      reveal:
+        en: "After a timeout, the group gives that partition to billing-2. This is a [[rebalance]]."
+        zh: 超时之后，消费者组把这个分区交给 billing-2。这叫[[rebalance]]。
+    - compare: [calm, shipping]
+      pace: express
+      look: [processed]
+      reveal:
+        en: "Shipping is a second group, with its own offsets. It reads all five orders too, and neither the shop nor billing notices."
+        zh: shipping 是另一个消费者组，有自己的偏移量。它也读到全部五笔订单，商店和 billing 都不受影响。
   takeaway:
     en: "Partitions let a group work in parallel. Order holds only within a partition, so give records that belong together the same key."
     zh: 分区让消费者组并行工作。顺序只在分区内成立，所以相关的消息要用同一个键。

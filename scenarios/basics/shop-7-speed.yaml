@@ -61,7 +61,7 @@ lesson:
   question: {en: "How can a queue on a disk be fast?", zh: 存在磁盘上的队列，为什么还能这么快？}
   minutes: 6
   needs: [a-broker-fails]
-  terms: [record-batch, linger, page-cache, zero-copy]
+  terms: [record-batch, linger, page-cache, zero-copy, write-behind, read-ahead]
   show: {views: [stage], nodes: [shop], layers: [producer-code, batches], hide: [leaders, requests, watermarks, acks]}
   steps:
     - say:
@@ -119,8 +119,8 @@ lesson:
           right: true
       chart: {figure: consume.throughput, of: [sequential, scattered]}
       reveal:
-        en: "A log is written and read from front to back. This sequential I/O needs almost no seeks. On an SSD, the gain is much smaller."
-        zh: 日志总是从前往后写、从前往后读，顺序 I/O 几乎不用寻道。在 SSD 上差距要小得多。
+        en: "Sequential I/O needs almost no seeks: the system writes appends later, in chunks ([[write-behind]]), and reads early ([[read-ahead]])."
+        zh: 顺序 I/O 几乎不用寻道：系统成块写入（[[write-behind]]），提前读取（[[read-ahead]]）。
     - try:
         en: "Now make it slow. Change one setting so that the five orders need five requests."
         zh: 现在来让它变慢。只改一项配置，让五笔订单需要五个请求。
@@ -144,8 +144,8 @@ lesson:
   practice:
     settings: [linger.ms, batch.size, compression.type]
   simplified:
-    en: "Times come from a model of a hard disk and a CPU. A broker does convert batches if the topic sets another compression.type, and TLS rules out zero-copy."
-    zh: 时间来自机械硬盘和 CPU 的模型。如果主题设置了不同的 compression.type，Broker 仍要转换批次；启用 TLS 则无法使用零拷贝。
+    en: "Times come from a model of a hard disk and a CPU. On an SSD, sequential I/O gains much less. A broker does convert batches if the topic sets another compression.type, and TLS rules out zero-copy."
+    zh: 时间来自机械硬盘和 CPU 的模型，在 SSD 上顺序 I/O 的优势小得多。如果主题设置了不同的 compression.type，Broker 仍要转换批次；启用 TLS 则无法使用零拷贝。
   notes:
     en: "Common misconception: a disk is always slower than a network. Ask: which of these techniques cost latency, and which are free?"
     zh: 常见误解：磁盘总比网络慢。可以追问：这些手段里，哪些要付出延迟的代价，哪些是白得的？

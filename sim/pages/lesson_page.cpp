@@ -8,6 +8,7 @@
 #include "sim/pages/page_json.h"
 #include "sim/pages/run_files.h"
 #include "sim/pages/run_screen.h"
+#include "sim/screen/lesson/chapters.h"
 #include "sim/screen/lesson/step_page.h"
 
 #include <algorithm>
@@ -43,6 +44,11 @@ public:
         if (Reel* beside = screen_.beside())
             beside->follow(screen_.playhead(),
                            lesson::position_beside(player(), screen_.playhead()));
+        // A phone needs the height for the answers.
+        const double strip = chapters_.empty() || context_.is_slide || size.width < narrow_width
+                                 ? 0
+                                 : stage::chapter_strip_height;
+        size.height -= strip;
         Frame frame = screen_.frame(size, bar_width, {});
         if (!chart_.bars.empty() && (!context_.is_slide || screen_.playhead().at_end())) {
             const double scale = size.width < narrow_width ? 0.75 : 1;
@@ -51,6 +57,11 @@ public:
                                    {size.width / scale, size.height / scale}};
             frame.panes = {{.scale = scale, .list = scene::figure_chart(chart_, look)}};
         }
+        for (Pane& pane : frame.panes) pane.at.y += strip;
+        if (strip > 0)
+            frame.panes.push_back(
+                {.list = stage::chapter_strip(
+                     chapters_, {*context_.theme, context_.say.language(), {size.width, strip}})});
         frame.state.update(std::exchange(news_, Json::object()));
         return frame;
     }
@@ -61,6 +72,11 @@ public:
         if (leaves && round_ == 0 && player().has_open_question() && !request.contains("isSure"))
             return confirmation_of(request);
         const std::string entity = name == "press" ? request.at("entity") : "";
+        if (entity.starts_with(stage::chapter_entity)) {
+            const std::string id = entity.substr(stage::chapter_entity.size());
+            return Json{
+                {"go", {{"lesson", id}, {"step", catalog_.progress().step_reached(id) + 1}}}};
+        }
         if (entity == "button:play" && context_.is_slide) {
             play_slide();
         } else if (entity == "button:play" && !player().finished()) {
@@ -243,7 +259,10 @@ private:
         const ui::Block page = ui::step_page(
             screen, {*screen_.recording(), screen_.playhead().view()}, library.glossary, input_,
             {.is_practice = round_ > 0,
-             .next = library.next(player().lesson().id, catalog_.progress().track)},
+             .next = library.next(player().lesson().id, catalog_.progress().track),
+             .discussion = context_.theme->name == "projector"
+                               ? std::string(player().lesson().discuss.in(language))
+                               : std::string()},
             context_.say);
         constexpr std::array phases{"asking", "going", "told", "trying", "finished"};
         Json& json =
@@ -253,11 +272,14 @@ private:
                                {"phase", phases.at(std::to_underlying(screen.phase))},
                                {"asksToPoint", screen.phase == Phase::asking &&
                                                    screen.kind == lesson::QuestionKind::point},
+                               {"hasTimeline", ui::has_timeline(player())},
                                {"takesActions", !screen.allowed.empty()}};
         news_["place"] = place();
         if (const auto& lab = player().lesson().lab) json["student"] = lab->student;
         if (round_ == 0 && !context_.is_slide) news_["answers"] = catalog_.note(player());
         chart_ = std::move(screen.chart);
+        chapters_ =
+            ui::chapters_around(player().lesson().id, library, catalog_.progress(), language);
     }
 
     const Context& context_;
@@ -270,7 +292,7 @@ private:
     std::string error_;
     std::uint64_t round_ = 0;  // of practice; 0: the lesson itself
     std::optional<std::vector<std::string>> views_;
-
+    std::vector<stage::Chapter> chapters_;
     scene::FigureChart chart_;
     Json news_ = Json::object();
 };

@@ -112,7 +112,8 @@ Pane RunScreen::pane_of(Reel& reel, scene::Rect area) {
 std::string RunScreen::title_of(std::size_t side, bool is_narrow) const {
     // The text speaks of left and right, and one run may end before the other.
     std::string title = titles_[side];
-    if (is_narrow) title = context_.say(side == 0 ? msg("Left: {}") : msg("Right: {}"), title);
+    if (is_narrow && !viewer_.stacks_runs())
+        title = context_.say(side == 0 ? msg("Left: {}") : msg("Right: {}"), title);
     if (scene::clock_text(reel_->time()) != scene::clock_text(beside_->time()))
         title += " · " + scene::clock_text((side == 0 ? reel_ : beside_)->time());
     return title;
@@ -120,7 +121,8 @@ std::string RunScreen::title_of(std::size_t side, bool is_narrow) const {
 
 std::vector<Pane> RunScreen::both_runs(scene::Rect area) {
     const bool is_narrow = area.width < narrow_width;
-    double& length = is_narrow ? area.height : area.width;
+    const bool is_stacked = is_narrow || viewer_.stacks_runs();
+    double& length = is_stacked ? area.height : area.width;
     length = static_cast<int>(length / 2);
     std::vector<Pane> panes;
     for (std::size_t side = 0; side < 2; ++side) {
@@ -128,7 +130,7 @@ std::vector<Pane> RunScreen::both_runs(scene::Rect area) {
         panes.push_back(
             pane_of(side == 0 ? *reel_ : *beside_,
                     {area.x, area.y + title_height, area.width, area.height - title_height}));
-        (is_narrow ? area.y : area.x) += length;
+        (is_stacked ? area.y : area.x) += length;
     }
     return panes;
 }

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace brokerscope::sim::lesson {
@@ -54,6 +56,47 @@ constexpr std::pair<std::string_view, Translatable> goal_names[] = {
     {"produce.latency.max", msg("Longest wait for a response")},
     {"unavailable {}", msg("Time without writes to {}")},
 };
+
+/// How a goal says that there is none of something, and that there is at least one.
+struct PlainGoal {
+    std::string_view name;
+    Translatable none, some;
+};
+constexpr PlainGoal plain_goals[] = {
+    {"failed", msg("no send fails"), msg("a send fails")},
+    {"rebalances", msg("the group does not rebalance"), msg("the group rebalances")},
+    {check_name(Check::lost_acked), msg("no acknowledged record is lost"),
+     msg("an acknowledged record is lost")},
+    {check_name(Check::lost_delivery), msg("every record is consumed"),
+     msg("a record is never consumed")},
+    {check_name(Check::lost_effect), msg("every record is processed"),
+     msg("a record is never processed")},
+    {check_name(Check::lost_unheard), msg("no record is dropped without notice"),
+     msg("a record is dropped without notice")},
+    {check_name(Check::dup_log), msg("no record is in the log twice"),
+     msg("a record is in the log twice")},
+    {check_name(Check::dup_effect), msg("no record is processed twice"),
+     msg("a record is processed twice")},
+    {check_name(Check::order_log), msg("the log stays in order"), msg("the log is out of order")},
+    {check_name(Check::order_key), msg("each key stays in order"),
+     msg("the records of a key are out of order")},
+    {check_name(Check::order_global), msg("all records stay in order"),
+     msg("a record overtakes another")},
+    {check_name(Check::aborted_read), msg("no aborted record is read"),
+     msg("an aborted record is read")}};
+
+/// Nothing if it has a number that needs saying, or is about one side effect among several.
+std::optional<Translatable> plain_goal(const Finding& finding, const std::vector<Finding>& goal) {
+    const auto check_of = [](const Finding& one) { return one.name.substr(0, one.name.find(' ')); };
+    const auto* plain = std::ranges::find(plain_goals, check_of(finding), &PlainGoal::name);
+    if (plain == std::end(plain_goals) || std::ranges::count(goal, plain->name, check_of) > 1)
+        return std::nullopt;
+    const scenario::Comparison& wanted = finding.wanted;
+    if (wanted.value == 0 && wanted.relation == Relation::more) return plain->some;
+    if (wanted.value == 1 && wanted.relation == Relation::at_least) return plain->some;
+    if (wanted.value == 0 && wanted.relation != Relation::at_least) return plain->none;
+    return std::nullopt;
+}
 
 std::string name_of(const std::string& name, std::string_view language) {
     constexpr std::string_view unavailable = "unavailable.";
@@ -130,6 +173,10 @@ std::string goal_sentence(const std::vector<Finding>& goal, std::string_view lan
     std::string parts;
     for (const Finding& finding : goal) {
         if (!parts.empty()) parts += msg("between clauses", ", ").in(language);
+        if (const std::optional<Translatable> plain = plain_goal(finding, goal)) {
+            parts += plain->in(language);
+            continue;
+        }
         std::string name = name_of(finding.name, language);
         const bool is_capitalized = name.size() > 1 && name[0] >= 'A' && name[0] <= 'Z' &&
                                     name[1] >= 'a' && language == "en";

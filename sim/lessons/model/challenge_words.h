@@ -16,7 +16,7 @@ namespace brokerscope::sim::lesson {
 std::string time_words(core::Duration duration);
 /// A line of a goal: what was found, and what is wanted if it is something else.
 std::string goal_words(const Finding& finding, std::string_view language);
-/// A whole goal, before anything was tried: "Goal: duplicate charges (at least 1)."
+/// A whole goal, before anything was tried: "Goal: a record is processed twice."
 std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language,
                           const Translatable& form = msg("Goal: {}."));
 /// A word of an action in the scenario format: `lose` is "lose a message".

@@ -204,6 +204,9 @@ struct Lesson {
     Place place;
     Layering layering = {};
     std::optional<Lab> lab = {};
+    // These two come from the course.
+    bool is_chapter = false;      ///< of a story
+    scenario::Text discuss = {};  ///< the question for the class that follows it
 
     /// On screen at a step, from 0.
     const std::vector<std::string>& views_at(std::size_t step) const;

@@ -34,6 +34,7 @@ constexpr scenario::Key module_keys[] = {
     {"lessons", &id_list_shape, {}, "lesson IDs, in order", true},
     {"further", &id_list_shape, {}, "IDs of optional lessons"},
     {"labs", &id_list_shape, {}, "IDs of labs"},
+    {"story", &scenario::boolean_shape, "false", "its lessons are the chapters of one story"},
     {"discuss", &scenario::text_shape, {}, "a question for the class, after the lessons"},
     {"discuss.minutes", &discussion_shape, "0", "the time for that discussion"},
 };
@@ -64,7 +65,7 @@ std::vector<Module> read_modules(const ShapedValue& list) {
                            scenario::read_text(item["question"]), strings_in(item["lessons"]),
                            strings_in(item["further"]), strings_in(item["labs"]),
                            scenario::read_text(item["discuss"]),
-                           item["discuss.minutes"].small_integer()});
+                           item["discuss.minutes"].small_integer(), item["story"].boolean()});
     return modules;
 }
 
@@ -159,6 +160,27 @@ const Lesson* Library::next(std::string_view id, std::string_view track) const {
     return nullptr;
 }
 
+const Module* Library::story_of(std::string_view id) const {
+    const auto found = std::ranges::find_if(course.modules, [&](const Module& one) {
+        return one.is_story && std::ranges::contains(one.lessons, id);
+    });
+    return found == course.modules.end() ? nullptr : &*found;
+}
+
+void Library::place_lessons() {
+    std::vector<const std::vector<Module>*> lists{&course.modules};
+    for (const Track& track : course.tracks) lists.push_back(&track.modules);
+    for (Lesson& lesson : lessons) {
+        lesson.is_chapter = story_of(lesson.id) != nullptr;
+        lesson.discuss = {};
+        for (const auto* modules : lists)
+            for (const Module& module : *modules)
+                if (lesson.discuss.by_language.empty() && !module.lessons.empty() &&
+                    module.lessons.back() == lesson.id)
+                    lesson.discuss = module.discuss;
+    }
+}
+
 Library load_library(const std::string& folder) {
     Library library;
     const auto complain = [&](const Diagnostics& diagnostics) {
@@ -200,6 +222,7 @@ Library load_library(const std::string& folder) {
     }
     std::ranges::copy(unknown_ids(library.course, folder + "/course.yaml", library),
                       std::back_inserter(library.errors));
+    library.place_lessons();
     return library;
 }
 

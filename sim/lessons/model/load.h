@@ -24,6 +24,7 @@ struct Module {
     std::vector<std::string> labs = {};
     scenario::Text discuss = {};  ///< a question for the class, after the lessons
     std::int32_t discuss_minutes = 0;
+    bool is_story = false;
 };
 /// A way through the course (tracks.h).
 struct Track {
@@ -60,6 +61,10 @@ struct Library {
     /// The lesson behind `id` in the course; null: the last, or not in it. Those that go further
     /// are followed by each other, then by the next module.
     const Lesson* next(std::string_view id, std::string_view track = {}) const;
+    /// The module whose chapter the lesson is; null: it is in no story.
+    const Module* story_of(std::string_view id) const;
+    /// Tells the lessons what the course says about them.
+    void place_lessons();
 };
 
 /// Reads `folder` (default: library_folder()): all scenario files, course.yaml, glossary.yaml.

@@ -147,7 +147,9 @@ private:
 }  // namespace
 
 std::vector<std::string> add_own(Library& library, const std::string& path) {
-    return Adding(library).add(path);
+    std::vector<std::string> ids = Adding(library).add(path);
+    library.place_lessons();
+    return ids;
 }
 
 std::expected<const Lesson*, std::vector<std::string>> find_lesson(Library& library,

@@ -6,7 +6,6 @@
 #include "sim/screen/actions/acts.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -38,17 +37,14 @@ public:
 
     std::vector<Line> of_challenge(std::string_view how_to_act,
                                    const std::string* searching) const {
-        std::vector<std::string> allowed;
-        allowed.reserve(screen_.allowed.size() + 1);
-        for (const std::string& act : screen_.allowed) allowed.push_back(act_words(act, language_));
-        if (!screen_.choices.empty()) allowed.emplace_back(msg("change a setting").in(language_));
-        std::vector<Line> lines{{verbatim(say_("Allowed actions (at most {}): {}", screen_.acts_max,
-                                               fmt::format("{}", fmt::join(allowed, " · "))))}};
+        std::vector<Line> lines;
         // A claim that was refuted: the solution is playing, or has played.
         const bool refuted = !screen_.explored.empty() && (screen_.being_judged || screen_.judged);
         if (refuted)
             lines = {{toned(Tone::mistake, verbatim(say_("✗ Not quite."))),
                       toned(Tone::strong, verbatim(screen_.explored))}};
+        else if (screen_.acts_max > 1 && screen_.phase == Phase::trying)
+            lines = {{verbatim(say_("You have {} actions.", screen_.acts_max))}};
         if (screen_.attempts == 0 && screen_.phase == Phase::trying && !screen_.being_judged &&
             !screen_.allowed.empty())
             lines.push_back({verbatim(how_to_act)});
@@ -166,11 +162,8 @@ private:
             if (!act.allowed)
                 add(verbatim(say_("Not allowed here: {}.", act_words(act.word, language_))));
         }
-        if (std::ranges::any_of(judged.acts, &ActUse::is_undone))
-            add(judged.shown_at
-                    ? verbatim(say_("The view stops before the fault ends."))
-                    : verbatim(say_("All faults end when the run ends, so the view shows the "
-                                    "recovered cluster.")));
+        if (std::ranges::any_of(judged.acts, &ActUse::is_undone) && !judged.shown_at)
+            add(verbatim(say_("The fault ended when the run came to rest.")));
         if (judged.used > judged.acts_max)
             add(verbatim(say_("Too many actions: you used {}, and the limit is {}.", judged.used,
                               judged.acts_max)));

@@ -242,9 +242,10 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
     const auto runs = [&](const Text& text) { return runs_of(text, &cursor, glossary, language); };
     screen.tries = true;
     screen.caption = runs(attempt->text);
-    // The goal is a line of its own.
+    // The goal is a line of its own. In a story, the task says it in the story's words.
     const auto goal = hold_against(attempt->goal, *prepared_->runs[now()->run]);
-    screen.caption.push_back({.text = "\n" + goal_sentence(goal, language)});
+    if (!lesson().is_chapter)
+        screen.caption.push_back({.text = "\n" + goal_sentence(goal, language)});
     if (const std::optional<Search>& search = attempt->search)
         screen.caption.push_back(
             {.text = goal_sentence(hold_against(search->expect, *prepared_->runs[now()->run]),

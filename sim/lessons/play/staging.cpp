@@ -6,6 +6,21 @@
 
 namespace brokerscope::sim::lesson {
 
+namespace {
+
+/// A fault without an end lasts only until the run comes to rest, which takes a few seconds. If the
+/// solution needs longer, the same idea must work for the student too.
+std::optional<core::Duration> long_fault_of(const Try& challenge) {
+    std::optional<core::Duration> longest;
+    for (const scenario::Fault& fault : challenge.solution)
+        if (const auto* length = std::get_if<scenario::Latency>(&fault.end);
+            length != nullptr && length->first >= longest.value_or(core::seconds(10)))
+            longest = length->first;
+    return longest;
+}
+
+}  // namespace
+
 stage::Options staging_of(const Lesson& lesson, std::size_t step, bool is_asking) {
     stage::Options options;
     // Whoever asks for the logs alone wants their offsets.
@@ -22,6 +37,8 @@ stage::Options staging_of(const Lesson& lesson, std::size_t step, bool is_asking
     const auto* challenge = std::get_if<Try>(&own.what);
     options.tools =
         challenge != nullptr ? tools_for(challenge->allowed) : std::vector<stage::Tool>{};
+    options.offers_layers = !lesson.is_chapter || challenge != nullptr;
+    if (challenge != nullptr) options.fault_length = long_fault_of(*challenge);
     // The copy path does not change over time, so a step that brings it does so with its answer.
     if (is_asking && own.layering) options.set(stage::Layer::copies, false);
     for (const auto* things : {&own.focus, &own.kept})

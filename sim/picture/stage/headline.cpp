@@ -32,7 +32,7 @@ double draw_tool_buttons(Pad& pad, Rect line, double width, const Options& optio
     buttons.reserve(tools.size() + 2);
     for (const Tool tool : tools) buttons.push_back(button_of(tool, options.tool, pad.language));
     // A document has these two on the line below.
-    if (!options.scores) buttons.push_back(layers_button(pad, options));
+    if (!options.scores && options.offers_layers) buttons.push_back(layers_button(pad, options));
     if (pad.source.emphasis.zoom && !options.scores)
         buttons.push_back({"zoom-out", pad.say("All partitions")});
     const auto total = [&] {
@@ -263,7 +263,7 @@ void draw_headline(Pad& pad, Rect line, const Options& options, const HarmCounts
     const Rect rest{taken, 4, line.right() - taken, 28};
     if (options.tool)
         draw_tool_hint(pad, rest, *options.tool, !options.targets.empty());
-    else if (!has_close_up(pad.source) && pad.shows(Layer::score))
+    else if (!has_close_up(pad.source) && !pad.shows(Layer::flow) && pad.shows(Layer::score))
         draw_lesson_counts(pad, rest, harm);
 }
 

@@ -36,16 +36,18 @@ Translatable title_of(Layer layer) {
                                               msg("Record locks"),
                                               msg("Leaders, controllers"),
                                               msg("Consumer code"),
-                                              msg("Producer code")};
+                                              msg("Producer code"),
+                                              msg("Flow of records")};
     static_assert(std::size(titles) == std::size(scenario::layer_words));
-    static_assert(std::size(titles) == std::to_underlying(Layer::producer_code) + 1);
+    static_assert(std::size(titles) == std::to_underlying(Layer::flow) + 1);
     return titles[std::to_underlying(layer)];
 }
 
 void Options::set(Layer layer, bool is_on) {
-    // The stage has room for one of the first four, and a card has one line for the others.
-    for (const Layers rivals : {Layers{Layer::quorum, Layer::calls, Layer::copies, Layer::locks},
-                                Layers{Layer::epochs, Layer::keys, Layer::sequences}})
+    // The stage has room for one of the first five, and a card has one line for the others.
+    for (const Layers rivals :
+         {Layers{Layer::quorum, Layer::calls, Layer::copies, Layer::locks, Layer::flow},
+          Layers{Layer::epochs, Layer::keys, Layer::sequences}})
         if (is_on && rivals.has(layer)) hidden = hidden.with(rivals, {});
     shown.set(layer, is_on);
     hidden.set(layer, !is_on);

@@ -22,8 +22,8 @@ namespace brokerscope::sim::stage {
 
 struct Live;
 
-/// In the order of `scenario::layer_words`. Those from `quorum` to `locks` each take the place of
-/// the logs.
+/// In the order of `scenario::layer_words`. Those from `quorum` to `locks`, and `flow`, each take
+/// the place of the logs.
 enum class Layer : std::uint8_t {
     replicas,
     watermarks,
@@ -49,6 +49,7 @@ enum class Layer : std::uint8_t {
     leaders,
     consumer_code,
     producer_code,
+    flow,
 };
 
 std::optional<Layer> layer_named(std::string_view word);
@@ -97,6 +98,10 @@ struct Options {
     /// Of the open problem. The latest is the caption while the run plays. With any, the problem is
     /// the picture's subject, and its cards are as large as they can be.
     std::vector<std::pair<core::trace::EventId, std::string>> steps = {};
+    std::set<std::string> subjects = {};  ///< the clients and partitions that those steps are about
+    bool offers_layers = true;
+    /// Of a fault that a tool starts. Nothing: it lasts until the run comes to rest.
+    std::optional<core::Duration> fault_length = {};
     bool folds_controllers = false;  ///< unless something is wrong with one
     bool is_at_rest = false;  ///< it has not played yet, so a box need not keep room for records
     std::shared_ptr<const Live> live = {};  ///< only in the sandbox

@@ -112,9 +112,12 @@ std::uint64_t Pad::record_at(std::string_view node, std::optional<RecordId> reco
 }
 
 void Pad::card(Rect rect, const Card& card) {
-    const std::uint64_t here = record_at(card.node, card.record);
+    // The flow has no messages, so a card comes straight from its record's card at another node.
+    const std::uint64_t here = shows(Layer::flow)
+                                   ? record_at({}, card.shown_as.value_or(card.record))
+                                   : record_at(card.node, card.record);
     const scene::SpriteScope moving(sketch,
-                                    {.id = sprite_id(here, card.serial),
+                                    {.id = sprite_id(here, card.serial, card.node),
                                      .rect = rect,
                                      .origins = {here, record_at(card.node, std::nullopt)},
                                      .offers = {here}},

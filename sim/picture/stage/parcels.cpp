@@ -73,6 +73,10 @@ private:
         const auto add_part = [&](const Cargo* cargo) {
             const bool is_dot = !has_cards_ || (cargo == nullptr && message.held_by < 0 &&
                                                 is_routine(source_, head));
+            // Routine traffic is only in the way, until someone looks for it.
+            if (is_dot && cargo == nullptr && !is_dropped && is_routine(source_, head) &&
+                !source_.emphasis.tool && !source_.shows(Layer::polling))
+                return;
             std::size_t& count = is_dot ? dots_ : others_;
             const double part = count < parcels_max ? source_.progress(message, when) : -1;
             const Path corners =
@@ -153,10 +157,9 @@ private:
         if (const Cargo* cargo = parcel.cargo) {
             const std::string first =
                 source_.label(cargo->records.front()) + (cargo->count > 1 ? "+" : "");
-            return parcel.has_records() ? first
-                   : cargo->error == core::ErrorCode::none
-                       ? "ack " + first
-                       : std::string(core::to_string(cargo->error));
+            return parcel.has_records()                    ? first
+                   : cargo->error == core::ErrorCode::none ? "ack " + first
+                                                           : pad_.say("{} rejected", first);
         }
         if (parcel.message().api == core::ApiKey::offset_commit && parcel.is_request())
             return pad_.say("commit");
@@ -177,6 +180,8 @@ private:
         if (const Cargo* cargo = parcel.cargo) {
             name += fmt::format(" ({})", words_of(parcel));
             state += pad_.say(", records: {}", cargo->count);
+            if (cargo->error != core::ErrorCode::none)
+                state += pad_.say(", {}", core::to_string(cargo->error));
             if (cargo->attempt > 1) state += pad_.say(", try {}", cargo->attempt);
         }
         entities_[head.message] =
@@ -258,6 +263,8 @@ private:
     void draw_tag(const Parcel& parcel, Rect rect) {
         std::string tag;
         if (parcel.has_records() && parcel.cargo->attempt > 1) tag = pad_.say("retry");
+        if (parcel.cargo != nullptr && parcel.cargo->error != core::ErrorCode::none)
+            tag = core::to_string(parcel.cargo->error);
         if (parcel.view->held_by >= 0) tag = pad_.say("held");
         if (parcel.is_blocked) tag = pad_.say("blocked");
         if (parcel.is_dropped) tag = pad_.say("dropped");

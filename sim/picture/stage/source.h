@@ -52,13 +52,14 @@ struct Emphasis {
     std::set<std::pair<trace::Partition, core::Offset>> offsets;
     std::set<RecordId> marked;  ///< ringed wherever a card shows their harm
     std::optional<trace::Partition> zoom;
-    bool is_aiming = false;    ///< a click anywhere on a node must hit that node
-    bool shows_risk = false;   ///< of records that are acked, and that no follower has
-    bool has_subject = false;  ///< then such records get no ring
-    std::optional<Tool> tool;  ///< that is being aimed
-    bool may_swap = false;     ///< as in `Options`
-    bool is_at_rest = false;   ///< likewise
-    bool has_problem = false;  ///< it has `Options::steps`
+    bool is_aiming = false;               ///< a click anywhere on a node must hit that node
+    bool shows_risk = false;              ///< of records that are acked, and that no follower has
+    bool has_subject = false;             ///< then such records get no ring
+    std::optional<Tool> tool;             ///< that is being aimed
+    bool may_swap = false;                ///< as in `Options`
+    bool is_at_rest = false;              ///< likewise
+    std::set<std::string> subjects = {};  ///< as in `Options`
+    bool has_problem = false;             ///< it has `Options::steps`
 };
 
 /// What the sandbox knows beyond its recording, whose scenario also has the clients that are gone.

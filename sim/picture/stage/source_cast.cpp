@@ -34,6 +34,7 @@ Source::Source(const scene::Moment& moment, const scene::Look& look, const Optio
     emphasis.is_aiming = options.tool.value_or(Tool::other) != Tool::other;
     emphasis.tool = options.tool;
     emphasis.is_at_rest = options.is_at_rest;
+    emphasis.subjects = options.subjects;
     emphasis.has_problem = !options.steps.empty();
     emphasis.may_swap = options.may_swap && options.has_controls;
     layers = is_live ? Layers{Layer::replicas, Layer::buffers, Layer::causes, Layer::leaders}

@@ -5,6 +5,7 @@
 #include "sim/judge/view/records/harm.h"
 #include "sim/picture/stage/board/board.h"
 #include "sim/picture/stage/close_ups/close_ups.h"
+#include "sim/picture/stage/flow/flow.h"
 #include "sim/picture/stage/headline.h"
 #include "sim/picture/stage/rebalance.h"
 #include "sim/picture/stage/tested_program.h"
@@ -163,11 +164,18 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
         draw_live(pad, look.size, options);
         return list;
     }
-    const bool is_close_up = has_close_up(source);
+    std::vector<Leg> flow;
+    if (source.shows(Layer::flow) && !source.emphasis.zoom) flow = flow_of(pad);
+    const bool is_close_up = !flow.empty() || has_close_up(source);
     Board board = is_close_up ? Board{} : fill_board(pad);
 
     const Size size{std::max(look.size.width, 20.0), std::max(look.size.height, 20.0)};
-    const double headline = headline_height(options, size.width);
+    const bool has_tools = !tools_of(options).empty();
+    // The flow has its own counts.
+    const bool is_bare = !flow.empty() && !has_tools && !options.scores &&
+                         !(options.has_controls && options.offers_layers);
+    const double headline = is_bare ? 2 : headline_height(options, size.width);
+    const double chips = has_tools ? 33 : 0;
     const double footline =
         options.scores && (may_rebalance(source) || !options.steps.empty()) ? rebalance_line : 0;
     const Size margins{20, headline + footline + 6};
@@ -177,11 +185,16 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     };
     // In a wide picture, the lane above stacked replicas has room next to the score.
     const double lift = board.form == Board::Form::stacked && size.width > size.height * 3 &&
-                                tools_of(options).empty() && !options.scores
+                                !has_tools && !options.scores
                             ? 24
                             : 0;
-    const double level =
-        fit(is_close_up ? close_up_least : least_size(pad, board, false, {.above_clients = lift}));
+    double level = 0;
+    if (flow.empty())
+        level = fit(is_close_up ? close_up_least
+                                : least_size(pad, board, false, {.above_clients = lift}));
+    else
+        for (const Size least : least_sizes(flow))
+            level = std::max(level, fit({least.width, least.height + chips}));
     const double upright = is_close_up || level >= 1 ? 0 : fit(least_size(pad, board, true));
     // A large picture gets larger cards before it gets more of them, and a projector's even more
     // so.
@@ -189,15 +202,18 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     const Size ample = look.theme.name == "projector"
                            ? Size{is_half ? 660.0 : 1080.0, 300}
                            : Size{!is_half ? (pad.shows(Layer::leaders) ? 1250.0 : 1060.0)
-                                  : tools_of(options).empty() || look.places > 0 ? 740.0
-                                                                                 : 1000.0,
+                                  : !has_tools || look.places > 0 ? 740.0
+                                                                  : 1000.0,
                                   300};
     const double factor = std::min(std::max(level, upright), std::max(fit(ample), 1.0));
 
     list.size = {size.width / factor, size.height / factor};
     const double side = list.size.width >= 1100 ? 24 : margins.width / 2;
     const Rect area{side, headline, list.size.width - 2 * side, list.size.height - margins.height};
-    if (!draw_close_up(pad, area)) {
+    if (!flow.empty()) {
+        draw_flow(pad, std::move(flow), {area.x, area.y, area.width, area.height - chips});
+        if (has_tools) draw_other_nodes(pad, {area.x, area.bottom() - 25, area.width, 25});
+    } else if (!draw_close_up(pad, area)) {
         if (upright > level)
             lay_out_upright(pad, board, area);
         else
@@ -209,8 +225,9 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     if (const Rect foot{side, area.bottom() + 4, area.width, footline};
         footline > 0 && (options.is_at_rest || !draw_step(pad, foot, options)))
         draw_rebalance(pad, foot);
-    draw_headline(pad, {side, 0, area.width, headline}, options,
-                  count_harm(moment.harms, source.now()), source.all_topics());
+    if (!is_bare)
+        draw_headline(pad, {side, 0, area.width, headline}, options,
+                      count_harm(moment.harms, source.now()), source.all_topics());
     if (options.has_controls && options.is_menu_open) draw_layer_menu(pad, area);
     list = scene::scaled(std::move(list), factor);
     list.size = look.size;

@@ -63,6 +63,10 @@ public:
         }
         figures(column);
         if (screen_.phase != Phase::finished) return;
+        // A class has no time to read the rest.
+        if (!state_.discussion.empty())
+            return column.add_text(say_("Discuss: {}", state_.discussion), Tone::question,
+                                   "lessonDiscussion");
         add_section(column, msg("On a real cluster:"), screen_.signs);
         add_section(column, msg("Simplified here:"), screen_.simplified);
     }
@@ -220,28 +224,17 @@ private:
 
     void figures(Block& column) const {
         if (screen_.figures.empty()) return;
-        Table& table = column.add(Kind::table, "lessonFigures").table;
-        table.style = Table::Style::figures;
-        std::vector<Row> rows;
         const std::string& line = screen_.figures.front().line;
-        if (!line.empty()) {
-            // The earlier lines of a lesson's table are in its chart.
-            table.columns = {{line}, {say_("before")}, {say_("now")}, {}};
-            for (const lesson::FigureRow& one : screen_.figures)
-                if (one.line == line)
-                    rows.push_back(
-                        {{{one.name}, {one.first}, {one.second}, {one.factor, {}, Tone::title}}});
-        } else {
-            // A column for each figure, so that any number of them needs three lines.
-            table.columns = {{say_("final result")}};
-            rows = {{{{say_("left")}}}, {{{say_("right")}}}};
-            for (const lesson::FigureRow& one : screen_.figures) {
-                table.columns.push_back({one.name});
-                rows[0].cells.push_back({one.first});
-                rows[1].cells.push_back({one.second, {}, Tone::title});
-            }
+        Block& text = column.add(Kind::text, "lessonFigures");
+        if (!line.empty()) text.add_text(line + "\n", Tone::title);
+        // The earlier lines of a lesson's table are in its chart.
+        for (bool is_first = true; const lesson::FigureRow& one : screen_.figures) {
+            if (one.line != line) continue;
+            text.add_text((std::exchange(is_first, false) ? "" : "   ·   ") +
+                          say_("{}: {}", one.name, one.first) + " → ");
+            text.add_text(one.second, Tone::title);
+            if (!one.factor.empty()) text.add_text(" (" + one.factor + ")");
         }
-        table.set_rows(std::move(rows));
     }
 
     Block& course_button(Block& column) const {

@@ -18,6 +18,7 @@ namespace brokerscope::sim::ui {
 struct StepState {
     bool is_practice = false;
     const lesson::Lesson* next = nullptr;  ///< in the student's track
+    std::string discussion = {};           ///< for a class; it follows the takeaway
     std::vector<int> votes = {};           ///< of a class, for each answer
     /// While "It cannot be done" is being tested: how far that is, from 0 to 1, and in words.
     std::optional<std::pair<double, std::string>> claim = {};

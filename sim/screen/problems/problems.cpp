@@ -7,6 +7,7 @@
 #include "sim/picture/scene/sentences/harm_words.h"
 #include "sim/picture/scene/visible.h"
 #include "sim/scenario/format/forms.h"
+#include "sim/scenario/transactions.h"
 #include "sim/screen/problems/problem_words.h"
 #include "sim/tell/report/account_text.h"
 
@@ -229,13 +230,36 @@ void Problems::fold_the_rest(stage::Options& options) const {
         needs_replicas |= names_any(step.text, cluster.brokers) &&
                           !std::holds_alternative<trace::BatchAppended>(event.payload);
         needs_controllers |= names_any(step.text, cluster.controllers);
+        if (const auto partition = field(event, "partition", recording_->names()))
+            options.subjects.insert(*partition);
+        for (const scenario::Client& client : recording_->scenario().clients)
+            if (step.text.contains(client.id)) options.subjects.insert(client.id);
     }
     options.folds_controllers = !needs_controllers;
     // A stall or a loss in the log is a matter of replicas, whoever the steps name.
     const Harm* harm = shown_harm();
-    if (!needs_replicas && harm != nullptr && harm->is_on_a_card() &&
-        harm->kind != Harm::Kind::lost)
-        options.set(stage::Layer::replicas, false);
+    if (needs_replicas || harm == nullptr || !harm->is_on_a_card() ||
+        harm->kind == Harm::Kind::lost)
+        return;
+    options.set(stage::Layer::replicas, false);
+    // Where its commit is in its loop decides what a consumer repeats or skips.
+    if (harm->kind == Harm::Kind::processed_twice || harm->kind == Harm::Kind::skipped)
+        if (std::ranges::count_if(recording_->scenario().clients, [](const scenario::Client& one) {
+                return one.consumer.has_value();
+            }) == 1)
+            options.set(stage::Layer::consumer_code, true);
+    // The flow has no transactions, which would be the point of a problem that involves them.
+    const auto emits = [&](const scenario::Client& client) {
+        return client.consumer && !client.consumer->process.emit.empty() &&
+               options.subjects.contains(client.id);
+    };
+    if (std::ranges::none_of(recording_->scenario().clients, emits) ||
+        scenario::has_transactions(recording_->scenario()))
+        return;
+    options.zoom.clear();
+    for (const stage::Layer layer :
+         {stage::Layer::flow, stage::Layer::consumer_code, stage::Layer::watermarks})
+        options.set(layer, true);
 }
 
 trace::EventId Problems::opening() const {

@@ -152,6 +152,8 @@ Viewer::Pressed Viewer::press(Playhead& run, const std::string& entity) {
     }
     std::optional<Act> act = aimed.act(*tool, entity);
     if (!act) return {};
+    if (ActChoice& choice = act->choices.front(); choice.id == "open" && staging().fault_length)
+        choice.end = scenario::Latency::constant(staging().fault_length.value_or(core::Duration{}));
     if (act->legal()) choices_.put_down_tool();
     return {Kind::act, *std::move(act)};
 }

@@ -31,6 +31,10 @@ public:
     void show_replicas(Playhead& run);
 
     const stage::Options& staging() const { return choices_.options(); }
+    /// Two runs stand one above the other, because each is a long line.
+    bool stacks_runs() const {
+        return view_ == View::stage && staging().shown.has(stage::Layer::flow);
+    }
     /// What a lesson's step asks for. The user's own choices stay until the step differs.
     void follow(const stage::Options& step) { choices_.follow(step); }
     /// The same, whatever the user has zoomed to.

@@ -171,9 +171,8 @@ TEST_F(LessonKeys, a_wrong_claim_is_refuted_by_playing_the_solution) {
     };
     for (int i = 0; i < 100 && !is_solvable(); ++i) press("PgDown");
     EXPECT_GT(workspace.playback()->time(), core::Instant{0});
-    lines({"expect Goal: acknowledged but lost (at least 1).",
-           "expect pick a fault above the stage", "key End", "key n",
-           "expect Not quite. It can be done: cut power"});
+    lines({"expect Goal: an acknowledged record is lost.", "expect pick a fault above the stage",
+           "key End", "key n", "expect Not quite. It can be done: cut power"});
     EXPECT_TRUE(player().on_its_way());
     lines({"key Return", "expect This solution reaches the goal",
            "expect It can be done: cut power"});

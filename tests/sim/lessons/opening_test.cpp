@@ -55,7 +55,7 @@ TEST(Opening, states_the_goal) {
     const Target target = player.target();
     const StandingRun there(*target.recording, target.stop.event);
     EXPECT_THAT(plain(player.screen(there.cursor, {}, "en").caption),
-                testing::EndsWith("\nGoal: acknowledged but lost (at least 1)."));
+                testing::EndsWith("\nGoal: an acknowledged record is lost."));
 }
 
 TEST(Solution, refutes_a_claim_that_a_search_could_not) {

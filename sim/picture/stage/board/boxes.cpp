@@ -45,8 +45,10 @@ struct ShelfPlan {
                         : pad.source.is_live            ? 180
                                                         : inline_width)
                    ? Size{27, 30}
-               : pad.shows_keys() ? Size{40, Pad::two_lines}
-                                  : Size{32, 36}) {
+               : pad.shows_keys() || (pad.source.emphasis.has_problem && width >= 240 &&
+                                      shelf.tone == Shelf::Tone::strong)
+                   ? Size{40, Pad::two_lines}
+                   : Size{32, 36}) {
         constexpr double title_width = 104;
         for (const Card& one : shelf.cards)
             card.width = std::max(card.width, std::ceil(pad.card_width(one.record)));

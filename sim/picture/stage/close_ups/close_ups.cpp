@@ -16,6 +16,8 @@ bool applies(Layer layer, const Source& source) {
         case Layer::calls:
             return !source.is_live && !cast.producers.empty() &&
                    cast.readers.size() + cast.services.size() > 0;
+        case Layer::flow:
+            return !source.is_live && !cast.producers.empty() && !source.emphasis.zoom;
         case Layer::copies: return !source.is_live && !cast.readers.empty() && !cast.topics.empty();
         case Layer::transactions:
             return source.shows(layer) || scenario::has_transactions(source.scenario);
@@ -60,7 +62,12 @@ bool draw_close_up(Pad& pad, Rect area) {
         draw_locks(pad, area);
     else
         draw_copies(pad, area);
-    // Every other node stays in sight, so that it can still be struck.
+    draw_other_nodes(pad, {area.x, area.bottom() + 8, area.width, 25});
+    return true;
+}
+
+void draw_other_nodes(Pad& pad, Rect line) {
+    const Source& source = pad.source;
     std::vector<std::string> rest;
     const auto add = [&](const std::string& node) {
         if (pad.list.find("node:" + node) == nullptr) rest.push_back(node);
@@ -71,11 +78,8 @@ bool draw_close_up(Pad& pad, Rect area) {
         std::ranges::for_each(*nodes, add);
     for (const Cast::Reader& reader : source.cast.readers)
         std::ranges::for_each(reader.members, add);
-    draw_chips(pad,
-               {area.x, area.bottom() + 8,
-                std::min(area.width, 160.0 * static_cast<double>(rest.size())), 25},
-               rest);
-    return true;
+    line.width = std::min(line.width, 160.0 * static_cast<double>(rest.size()));
+    draw_chips(pad, line, rest);
 }
 
 double draw_layer_menu(Pad& pad, Rect area) {

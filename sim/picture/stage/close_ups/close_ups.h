@@ -19,6 +19,8 @@ void draw_locks(Pad& pad, Rect area);
 /// False: none of them is on, and nothing is drawn.
 bool draw_close_up(Pad& pad, Rect area);
 bool has_close_up(const Source& source);
+/// Those that are not in the picture yet, so that a fault can still be aimed at them.
+void draw_other_nodes(Pad& pad, Rect line);
 
 /// From the top left corner of `area`. It offers only layers that can show something in this run.
 /// Returns where it ends.

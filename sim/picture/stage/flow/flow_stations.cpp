@@ -1,0 +1,268 @@
+// Which way the flow shows, and which cards are at each of its stations. See flow.h.
+
+#include "sim/picture/stage/flow/flow.h"
+
+#include <ranges>
+
+namespace brokerscope::sim::stage {
+namespace {
+
+constexpr std::int64_t places_max = 7;
+
+/// A topic, and the reader that takes its records on. Null: nobody does.
+struct Hop {
+    std::string topic;
+    const Cast::Reader* reader = nullptr;
+};
+struct Way {
+    std::vector<Hop> hops;
+    std::size_t subjects = 0;  ///< of its readers
+
+    auto rank() const { return std::pair(subjects, hops.size()); }
+};
+
+class Stations {
+public:
+    explicit Stations(const Pad& pad) : pad_(pad), source_(pad.source) {}
+
+    std::vector<Leg> legs() {
+        const scenario::Client* first = nullptr;
+        Way best;
+        for (const Cast::Producer& producer : source_.cast.producers) {
+            const scenario::Client* client = source_.scenario.client(producer.node);
+            if (client == nullptr || !client->producer) continue;
+            for (const scenario::Send& send : client->producer->send) {
+                if (!send.calls.empty()) return direct_legs(*client, send.calls.front());
+                if (Way way = way_from(send.topic, {}); way.rank() > best.rank()) {
+                    best = std::move(way);
+                    first = client;
+                }
+            }
+        }
+        if (first == nullptr) return {};
+        std::vector<Leg> all{{sender(*first)}};
+        add_unsent(all.back().actor);
+        for (const Hop& hop : best.hops) {
+            all.back().store = topic(hop);
+            if (hop.reader != nullptr) all.push_back({consumer(*hop.reader)});
+        }
+        if (const Hop& last = best.hops.back(); last.reader != nullptr)
+            all.back().store = results(handled_shelf(pad_, *last.reader, partitions(last.topic)));
+        return all;
+    }
+
+private:
+    std::vector<trace::Partition> partitions(const std::string& topic) const {
+        std::vector<trace::Partition> all = source_.partitions();
+        std::erase_if(all, [&](trace::Partition one) { return source_.text(one.topic) != topic; });
+        return all;
+    }
+
+    Way way_from(const std::string& topic, std::set<std::string> behind) const {
+        if (partitions(topic).empty() || !behind.insert(topic).second) return {};
+        Way best{{{topic}}};
+        for (const Cast::Reader& reader : source_.cast.readers) {
+            const scenario::ConsumerSpec* spec = source_.spec(reader);
+            if (spec == nullptr || !source_.reads(reader, partitions(topic).front())) continue;
+            Way way = way_from(spec->process.emit, behind);
+            way.hops.insert(way.hops.begin(), {topic, &reader});
+            for (const std::string& member : reader.members)
+                way.subjects += source_.emphasis.subjects.count(member);
+            if (best.hops.front().reader == nullptr || way.rank() > best.rank())
+                best = std::move(way);
+        }
+        return best;
+    }
+
+    /// A record has the number of the order that it was made from.
+    Card card(RecordId record, const scene::CardStyle& style, const std::string& node,
+              std::string state) const {
+        Card made{.record = record,
+                  .style = style,
+                  .node = node,
+                  .place = node,
+                  .state = std::move(state)};
+        for (auto input = source_.input_of(record); input; input = source_.input_of(*input))
+            made.shown_as = input;
+        return made;
+    }
+
+    Card failed_card(RecordId record, const std::string& node) const {
+        Card made = card(record, scene::ghost_card(pad_.theme), node, pad_.say("failed"));
+        made.sign = HarmSign::lost;
+        return made;
+    }
+
+    /// Only the first few are kept as cards.
+    static void add(Shelf& shelf, Card one) {
+        if (std::cmp_less(shelf.total++, Shelf::cards_max)) shelf.cards.push_back(std::move(one));
+    }
+
+    Station sender(const scenario::Client& client) {
+        std::int64_t planned = 0;
+        for (const scenario::Send& send : client.producer->send)
+            planned += std::min(send.count, places_max);
+        places_ = static_cast<std::size_t>(std::min(planned, places_max));
+        const ProducerView* state = source_.producer(client.id);
+        return {.nodes = {client.id},
+                .icon = Icon::producer,
+                .note = pad_.say("{} sent", state != nullptr ? state->sent : 0),
+                .rows = {Shelf{}},
+                .places = std::min<std::size_t>(places_, 3)};
+    }
+
+    void count_failures(Station& station, std::int64_t failed) const {
+        if (failed > 0) station.count = pad_.say("{} failed", failed);
+        station.is_harmed = failed > 0;
+    }
+
+    void add_unsent(Station& station) const {
+        const std::string& node = station.nodes.front();
+        for (const RecordId record : source_.undelivered)
+            if (record.client == source_.name(node))
+                add(station.rows.front(), failed_card(record, node));
+        count_failures(station, station.rows.front().total);
+        if (const ProducerView* state = source_.producer(node))
+            for (const RecordId record : buffered_records(*state))
+                add(station.rows.front(), card(record, pad_.waiting_style(), node,
+                                               pad_.say("in the buffer of {}", node)));
+    }
+
+    Station results(Shelf shelf) const {
+        std::string title = shelf.title;
+        return {.title = std::move(title),
+                .entity = "mark:results",
+                .rows = {std::move(shelf)},
+                .places = places_};
+    }
+
+    std::vector<Leg> direct_legs(const scenario::Client& client, const std::string& name) {
+        Leg caller{sender(client)};
+        Station service{.nodes = {name}, .icon = Icon::consumer, .rows = {Shelf{}}, .places = 2};
+        Shelf done;
+        const trace::Name from = source_.name(client.id);
+        for (const auto& entry :
+             source_.history.calls.of({from, source_.name(name)}, source_.now())) {
+            const RecordId record{from, entry.value.record};
+            if (entry.value.answer > source_.now())
+                add(service.rows.front(),
+                    card(record, pad_.waiting_style(), name, pad_.say("being processed")));
+            else if (entry.value.has_failed)
+                add(caller.actor.rows.front(), failed_card(record, client.id));
+            else
+                add(done, card(record, scene::member_card(pad_.theme, 0), name, pad_.say("Done")));
+        }
+        count_failures(caller.actor, caller.actor.rows.front().total);
+        const auto states = source_.view.services();
+        const auto state = std::ranges::find(states, source_.name(name), &ServiceView::node);
+        if (caller.actor.is_harmed)
+            caller.refusal = state != states.end() && state->refused > 0 ? pad_.say("rejected")
+                                                                         : pad_.say("no answer");
+        done.title = effect_title(pad_, source_.scenario.service(name)->effect, done.total);
+        return {std::move(caller), {std::move(service), results(std::move(done))}};
+    }
+
+    /// The offset after the last record that the reader has finished.
+    core::Offset finished(const Hop& hop, trace::Partition partition) const {
+        const auto* last =
+            hop.reader == nullptr
+                ? nullptr
+                : source_.history.handled.latest({hop.reader->name, partition}, source_.now());
+        return last != nullptr ? last->value.offset + 1 : core::Offset{0};
+    }
+
+    Shelf log_row(const ReplicaView& log, core::Offset done) const {
+        constexpr std::int64_t searched_max = 512;
+        std::map<core::Offset, const Harm*> harms;
+        for (const Harm* harm : source_.harms)
+            if (harm->partition == log.partition && harm->is_in_log() && !harm->is_loss())
+                harms[harm->offset] = harm;
+        const std::string node = source_.text(log.node);
+        Shelf shelf;
+        const core::Offset start = std::max(log.log_start, log.log_end - searched_max);
+        shelf.total = start - log.log_start;
+        for (core::Offset at = start; at < log.log_end; ++at) {
+            const LogBatch* batch = batch_at(log, at);
+            const auto record = batch != nullptr && !batch->control
+                                    ? source_.record_in(log.partition, *batch, at)
+                                    : std::nullopt;
+            if (!record) continue;
+            Card& one = shelf.cards.emplace_back(
+                card(*record,
+                     at < done ? scene::follower_card(pad_.theme) : scene::leader_card(pad_.theme),
+                     node, pad_.say("offset {}", at.value)));
+            one.entity =
+                fmt::format("record:{}@{}#{}", source_.text(log.partition), node, at.value);
+            one.serial = at.value;
+            if (const auto harm = harms.find(at); harm != harms.end()) {
+                one.sign = sign_of(*harm->second);
+                one.state += pad_.say(", {}", pad_.harm_word(sign_of(*harm->second)));
+            }
+            ++shelf.total;
+        }
+        return shelf;
+    }
+
+    Station topic(const Hop& hop) const {
+        constexpr std::size_t rows_max = 2;
+        const std::vector<trace::Partition> all = partitions(hop.topic);
+        Station station{.title = hop.topic,
+                        .entity = "mark:topic:" + hop.topic,
+                        .has_offsets = pad_.shows(Layer::watermarks),
+                        .places = places_};
+        std::int64_t waiting = 0;
+        std::string shown;
+        for (const trace::Partition partition : all) {
+            const ReplicaView* log = source_.view.log_of(partition);
+            const core::Offset done = finished(hop, partition);
+            if (log != nullptr) waiting += std::max<std::int64_t>(log->log_end - done, 0);
+            const auto& subjects = source_.emphasis.subjects;
+            if (station.rows.size() == rows_max ||
+                (!subjects.empty() && !subjects.contains(source_.text(partition))))
+                continue;
+            station.rows.push_back(log != nullptr ? log_row(*log, done) : Shelf{});
+            shown += fmt::format("{}{}", shown.empty() ? "" : ", ", source_.text(partition));
+        }
+        if (all.size() > 1 && !shown.empty()) station.note = shown;
+        if (hop.reader != nullptr && waiting > 0) station.count = pad_.say("{} waiting", waiting);
+        if (source_.cast.brokers.size() > 1 || source_.cast.topics.size() > 1) return station;
+        // The one topic is all that there is to see of the one broker.
+        station.nodes = source_.cast.brokers;
+        station.title = pad_.say("Queue");
+        station.note = pad_.say("topic {} on {}", hop.topic, station.nodes.front());
+        return station;
+    }
+
+    Station consumer(const Cast::Reader& reader) const {
+        Station station{.nodes = reader.members, .icon = Icon::consumer, .places = 2};
+        if (reader.members.size() > 1) {
+            station.title = reader.title;
+            station.entity = reader.entity;
+            return station;
+        }
+        const std::string& node = reader.members.front();
+        if (pad_.shows(Layer::consumer_code) &&
+            (source_.emphasis.subjects.empty() || source_.emphasis.subjects.contains(node)))
+            station.code = consumer_code(source_, node);
+        Shelf& shelf = station.rows.emplace_back();
+        const auto all = source_.history.polled.of(source_.name(node), source_.now());
+        for (const auto& entry : all.subspan(all.empty() ? 0 : all.back().value.oldest))
+            if (entry.value.gone > source_.now())
+                add(shelf,
+                    card(entry.value.delivery.record, pad_.waiting_style(), node,
+                         entry.value.taken <= source_.now() ? pad_.say("being processed")
+                                                            : pad_.say("polled, not processed")));
+        shelf.is_queue = true;
+        return station;
+    }
+
+    const Pad& pad_;
+    const Source& source_;
+    std::size_t places_ = 1;
+};
+
+}  // namespace
+
+std::vector<Leg> flow_of(const Pad& pad) { return Stations(pad).legs(); }
+
+}  // namespace brokerscope::sim::stage
