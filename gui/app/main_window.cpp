@@ -14,9 +14,9 @@
 #include "gui/panels/bytes_panel.h"
 #include "gui/panels/comparison.h"
 #include "gui/panels/inspection_panel.h"
+#include "gui/panels/results/details_panel.h"
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/results/search_panel.h"
-#include "gui/panels/results/verdict_panel.h"
 #include "gui/panels/serve_bar.h"
 #include "gui/panels/top_bar.h"
 #include "gui/sandbox/sandbox_page.h"
@@ -138,7 +138,6 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
         if (!editing_->showVariant(fromQt(variant))) openScenario(opened_name_, variant);
     });
     connect(&workspace_, &Workspace::branchesChanged, this, &MainWindow::showPage);
-    connect(verdict_, &VerdictPanel::revealWanted, this, &MainWindow::revealAll);
     connect(qApp, &QApplication::focusChanged, this, &MainWindow::onFocusChanged);
     restyle();
     retranslate();
@@ -168,15 +167,14 @@ void MainWindow::makePanels() {
     editing_ = new Editing(workspace_, this);
     editor_ = new EditPanel(workspace_, *editing_, this);
     problems_ = new ProblemsPanel(workspace_, this);
-    verdict_ = new VerdictPanel(workspace_, this);
+    details_ = new DetailsPanel(workspace_, this);
     search_ = new SearchPanel(workspace_, this);
     side_ = tabs(u"sidePanel"_s);
     side_->addTab(problems_, QString());
     side_->addTab(new InspectorPanel(workspace_, this), QString());
-    side_->addTab(new FollowPanel(workspace_, this), QString());
     bottom_ = tabs(u"bottomPanel"_s);
     bottom_->addTab(new EventsPanel(workspace_, this), QString());
-    bottom_->addTab(verdict_, QString());
+    bottom_->addTab(details_, QString());
     bottom_->addTab(new BytesPanel(workspace_, this), QString());
     bottom_->addTab(search_, QString());
     bottom_->hide();
@@ -243,9 +241,8 @@ void MainWindow::restyle() {
 void MainWindow::retranslate() {
     commands_.retranslate(workspace_.language());
     side_->setTabText(1, workspace_.say("Inspector"));
-    side_->setTabText(2, workspace_.say("Follow"));
     bottom_->setTabText(0, workspace_.say("Events"));
-    bottom_->setTabText(1, workspace_.say("Verdict"));
+    bottom_->setTabText(1, workspace_.say("Details"));
     bottom_->setTabText(2, workspace_.say("Bytes"));
     bottom_->setTabText(3, workspace_.say("Search"));
     if (bottom_->count() > bottom_always)
@@ -303,7 +300,8 @@ void MainWindow::revealAll() {
     lesson_->noteRevealed();
     if (lesson_->active()) lesson_->showEverything();
     workspace_.setRevealsAll(true);
-    showBottom(Bottom::verdict);
+    details_->showReport();
+    showBottom(Bottom::details);
 }
 
 void MainWindow::say(const QString& what, const QString& undo) {

@@ -2,10 +2,10 @@
 // The window: puts the panels together and tells them apart; the workspace is what they share.
 //
 //   tabs · title · variant                  search  edit  share  menu
-//   editor │ stage                              │ problems, inspector, follow
+//   editor │ stage                              │ problems, inspector
 //   lesson (caption, question), while there is one
 //   ◀ ▶ ── timeline and tracks ── pace
-//   events, verdict, search (closed at first)
+//   events, details, search (closed at first)
 //
 // In the presenter's layout only one picture, the lesson and the timeline are there; the rest comes
 // with a key.
@@ -47,7 +47,7 @@ class ServeBar;
 class SandboxPage;
 class PageView;
 class TopBar;
-class VerdictPanel;
+class DetailsPanel;
 
 /// When a command can be used, and whether it is on.
 struct When {
@@ -69,7 +69,6 @@ public:
     Commands& commands() { return commands_; }
     WorldPanel& world() { return *world_; }
     TimelinePanel& timeline() { return *timeline_; }
-    VerdictPanel& verdict() { return *verdict_; }
     ProblemsPanel& problems() { return *problems_; }
     Editing& editing() { return *editing_; }
     /// Has the editor hand over what was typed, without waiting for a pause.
@@ -81,8 +80,8 @@ public:
     /// Shows a message for three seconds, outside the stage.
     void say(const QString& what, const QString& undo = {});
 
-    enum class Side : std::uint8_t { problems, inspector, follow };
-    enum class Bottom : std::uint8_t { events, verdict, bytes, search, differences };
+    enum class Side : std::uint8_t { problems, inspector };
+    enum class Bottom : std::uint8_t { events, details, bytes, search, differences };
     void showSide(Side which, bool shown = true);
     void showBottom(Bottom which, bool shown = true);
     bool sideShown(Side which) const;
@@ -225,7 +224,7 @@ private:
     Editing* editing_ = nullptr;
     EditPanel* editor_ = nullptr;
     ProblemsPanel* problems_ = nullptr;
-    VerdictPanel* verdict_ = nullptr;
+    DetailsPanel* details_ = nullptr;
     Canvas* chapters_ = nullptr;
     SearchPanel* search_ = nullptr;
     AuditPage* audit_ = nullptr;

@@ -7,6 +7,7 @@
 #include "gui/export/film_dialog.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/dialogs.h"
+#include "gui/panels/results/details_panel.h"
 #include "gui/panels/serve_bar.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/style.h"
@@ -117,7 +118,7 @@ void MainWindow::addRunCommands() {
         moving(&Playback::to_effect), before_end);
     const auto follow = [this] {
         workspace_.follow(workspace_.recordOf(workspace_.selected()));
-        showSide(Side::follow);
+        showSide(Side::inspector);
     };
     add(run, u"serve"_s, msg("Serve real clients"), {Qt::CTRL | Qt::Key_K},
         [this] { serve_->toggle(); },
@@ -208,7 +209,6 @@ void MainWindow::addPanelCommands() {
     };
     side(u"viewProblems"_s, msg("Problems"), Qt::Key_R, Side::problems);
     side(u"viewInspector"_s, msg("Inspector"), Qt::Key_I, Side::inspector);
-    side(u"viewFollow"_s, msg("Record history"), Qt::Key_F, Side::follow);
     const auto bottom = [&](const QString& id, Translatable name, Qt::Key key, Bottom which) {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
             [this, which] { showBottom(which, !bottomShown(which)); },
@@ -217,7 +217,12 @@ void MainWindow::addPanelCommands() {
              .needs_trace = true});
     };
     bottom(u"viewEvents"_s, msg("Events"), Qt::Key_E, Bottom::events);
-    bottom(u"viewVerdict"_s, msg("Verdict"), Qt::Key_V, Bottom::verdict);
+    const auto report = [this] {
+        details_->showReport();
+        showBottom(Bottom::details);
+    };
+    add(view, u"viewReport"_s, msg("Report"), {QKeySequence(Qt::Key_V, Qt::Key_V)}, report,
+        {.enabled = is_open, .needs_trace = true});
     bottom(u"viewBytes"_s, msg("Batch bytes"), Qt::Key_Y, Bottom::bytes);
     const auto promises = [this] {
         const auto describe = [this] {
@@ -327,8 +332,8 @@ void MainWindow::nestMenus() {
                                    "impossible", "leaveLesson"});
     commands_.nest(msg("a menu", "Picture"), {"viewStage", "viewLogs", "viewSpaceTime", "viewLoad",
                                               "viewOwnership", "viewDisk", "findOnDisk"});
-    commands_.nest(msg("Panels"), {"viewProblems", "viewInspector", "viewFollow", "viewEvents",
-                                   "viewVerdict", "viewBytes", "viewTracks", "filter"});
+    commands_.nest(msg("Panels"), {"viewProblems", "viewInspector", "viewEvents", "viewReport",
+                                   "viewBytes", "viewTracks", "filter"});
     commands_.nest(msg("Present"), {"presenter", "present", "fullscreen", "blank", "notes"});
     commands_.nest(msg("Appearance"),
                    {"themeLight", "themeDark", "themeProjector", "language", "reducedMotion"});

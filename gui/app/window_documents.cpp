@@ -98,7 +98,7 @@ void MainWindow::findRecord() {
         world_->restage(record.staging());
         workspace_.playback()->seek(record.event);
         workspace_.follow(record.name);
-        if (!workspace_.presenter()) showSide(Side::follow);
+        if (!workspace_.presenter()) showSide(Side::inspector);
     });
 }
 

@@ -79,10 +79,10 @@ void MainWindow::showEditor(bool shown) {
     editor_->flush();
     editor_->setVisible(shown);
     // The stage keeps at least the width of a small window.
-    const bool has_room = !shown || width() >= 190 * grid;
+    const bool has_room = !shown || width() >= 168 * grid;
     side_->setVisible(has_room && !workspace_.presenter() && !lesson_->active());
     if (shown) {
-        const int text = std::min(width() * 2 / 5, 64 * grid);
+        const int text = std::min(has_room ? width() * 3 / 10 : width() * 2 / 5, 64 * grid);
         const int side = std::max(across_->sizes().back(), 40 * grid);
         // A panel that is hidden must keep its width too, or it would come back without any.
         across_->setSizes({text, width() - text - (has_room ? side : 0), side});

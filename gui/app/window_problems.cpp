@@ -5,9 +5,9 @@
 #include "gui/engine/truncated.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/comparison.h"
+#include "gui/panels/results/details_panel.h"
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/results/search_panel.h"
-#include "gui/panels/results/verdict_panel.h"
 #include "gui/panels/timeline_panel.h"
 #include "sim/screen/problems/problem_words.h"
 
@@ -63,8 +63,8 @@ void MainWindow::connectProblems() {
     });
     connect(problems_, &ProblemsPanel::comparisonWanted, comparison_, &Comparison::withRun);
     connect(problems_, &ProblemsPanel::explanationWanted, this, [this](const QString& check) {
-        showBottom(Bottom::verdict);
-        verdict_->explain(fromQt(check));
+        showBottom(Bottom::details);
+        details_->explain(fromQt(check));
     });
 }
 

@@ -52,7 +52,7 @@ void MainWindow::makeSandbox() {
         asDocument([this, focus] {
             workspace_.playback()->seek(focus.time);
             workspace_.follow(focus.record);
-            showSide(focus.check.empty() ? Side::follow : Side::problems);
+            showSide(focus.check.empty() ? Side::inspector : Side::problems);
             if (focus.check.empty()) return;
             problems_->goToFirst();
             problems_->chooseCheck(focus.check);
@@ -71,7 +71,6 @@ QString MainWindow::linkFragment() const {
         shown += fmt::format(" problem={} about={}", found->chosen().value_or(0), found->record());
     shown += bottomShown(Bottom::events)  ? " tab=events"
              : sideShown(Side::inspector) ? " tab=inspector"
-             : sideShown(Side::follow)    ? " tab=follow"
                                           : "";
     QString link = u"#at=%1"_s.arg(workspace_.playback()->time().ns);
     const auto put = [&](const QString& key, const QString& value) {

@@ -55,6 +55,7 @@ ScenarioEditor::ScenarioEditor(Workspace& workspace, QWidget* parent)
       choices_(new QStandardItemModel(this)),
       completer_(new QCompleter(choices_, this)) {
     setObjectName(u"scenarioText"_s);
+    setLineWrapMode(NoWrap);  // a wrapped line would seem to be a key at the top level
     setViewportMargins(numbers_width, 0, 0, 0);
     setAcceptDrops(false);     // the window opens a dropped file
     setTabChangesFocus(true);  // YAML has no tabs

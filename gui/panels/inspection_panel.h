@@ -1,12 +1,12 @@
 #pragma once
-// Shows one of the pages of the workspace's inspection, such as `&ui::Inspection::events`.
+// Shows one of the two pages of the workspace's inspection.
 
 #include "gui/page/page_view.h"
 #include "sim/screen/inspector/inspection.h"
 
 namespace brokerscope::gui {
 
-template <auto part>
+template <bool lists_events>
 class InspectionPanel : public PageView {
 public:
     InspectionPanel(Workspace& workspace, QWidget* parent) : PageView(workspace, parent) {
@@ -15,12 +15,13 @@ public:
 
 private:
     ui::Block describe() override {
-        return (workspace_.inspection().*part).page(*workspace_.playback(), workspace_.speech());
+        ui::Inspection& all = workspace_.inspection();
+        return lists_events ? all.events.page(*workspace_.playback(), workspace_.speech())
+                            : all.page(*workspace_.playback(), workspace_.speech());
     }
 };
 
-using InspectorPanel = InspectionPanel<&ui::Inspection::inspector>;
-using FollowPanel = InspectionPanel<&ui::Inspection::followed>;
-using EventsPanel = InspectionPanel<&ui::Inspection::events>;
+using InspectorPanel = InspectionPanel<false>;
+using EventsPanel = InspectionPanel<true>;
 
 }  // namespace brokerscope::gui

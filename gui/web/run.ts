@@ -25,7 +25,7 @@ export class RunPage implements Page {
   private readonly about = h('div')
   private readonly explanation = new BlockView('explanation', request => this.ask(request))
   private readonly tabs = new Map([
-    ['', say('Problems')], ['inspector', say('Inspector')], ['follow', say('Follow')], ['events', say('Events')],
+    ['', say('Problems')], ['inspector', say('Inspector')], ['events', say('Events')],
   ].map(([value, title]) => [value, button(title, () => void this.app.command({ do: 'tab', value }), 'flat')]))
   private readonly results = h('div', { className: 'results', tabIndex: 0 })
   private readonly inspection = new BlockView('inspection', request => void this.app.command(request))

@@ -35,7 +35,7 @@ variants:
     expect: {acked: 5, dup-effect: {charge: 0}, lost-effect: 0, reaches: [record.recognised]}
   - name: stored
     title: {en: "Store first, then commit", zh: 先存储，再提交}
-    set: {clients.billing.process.commit: {when: stored, rescan: true}, clients.billing.process.sink: {sqlite: paid}}
+    set: {clients.billing.process.commit: {when: stored, rescan: true}, clients.billing.process.sink: {sqlite: paid, inbox: insert-first}}
     expect: {acked: 5, dup-effect: {charge: 0}, lost-effect: 0}
 lesson:
   id: commit-and-crash

@@ -45,9 +45,9 @@ variants:
     expect: {acked: 5, processed: 5, order-key: 0, order-global: 0}
   - name: takeover
     title: {en: "billing-1 crashes", zh: billing-1 宕机}
-    set: {clients.shop.send: *keyed, clients.billing.process.takes: 100ms, 'clients.billing.consumer."session.timeout.ms"': 6s}
+    set: {clients.shop.send: *keyed, clients.billing.process.takes: 100ms}
     faults:
-      - {at: 2.9s, do: {crash: billing-1}, for: 30s}
+      - {at: 2.9s, do: {crash: billing-1}, for: 60s}
     expect: {acked: 5, processed: 5, order-key: 0, dup-effect: 0}
   - name: shipping
     title: {en: "With a second group", zh: 再加一个消费者组}
@@ -151,12 +151,13 @@ lesson:
         en: "Across partitions, the order was only luck. Each customer's own orders are still in order."
         zh: 跨分区的顺序只是碰巧。同一位顾客的订单依然有序。
     - compare: [calm, takeover]
+      from: {record.appended: {record: shop/2}}
       until: {record.processed: {}, nth: 5}
       pace: express
       show: {hide: [leaders, requests, watermarks, buffers, acks]}
       look: [processed]
       ask:
-        en: "billing-1 crashes, and stays down. What happens to the orders in its partition?"
+        en: "billing-1 has crashed, and stays down. What happens to the orders in its partition?"
         zh: billing-1 宕机了，而且迟迟不恢复。它负责的分区里的订单会怎样？
       answers:
         - text: {en: "They wait until billing-1 is back", zh: 一直等到 billing-1 恢复}
@@ -164,8 +165,8 @@ lesson:
         - text: {en: "billing-2 takes them over", zh: 由 billing-2 接手}
           right: {processed: 5, lost-effect: 0}
       reveal:
-        en: "After a timeout, the group gives that partition to billing-2. This is a [[rebalance]]."
-        zh: 超时之后，消费者组把这个分区交给 billing-2。这叫[[rebalance]]。
+        en: "After 45 s without a heartbeat, the group gives that partition to billing-2. This is a [[rebalance]]."
+        zh: 45 秒收不到心跳，消费者组就把这个分区交给 billing-2。这叫[[rebalance]]。
     - compare: [calm, shipping]
       pace: express
       look: [processed]

@@ -29,7 +29,7 @@ bool InspectionTabs::command(std::string_view name, const Json& request) {
         return true;
     }
     const std::optional<ui::Action> action = action_in(name, request);
-    if (action && action->verb == ui::Verb::follow) open_ = "follow";
+    if (action && action->verb == ui::Verb::follow) open_ = "inspector";
     return action && inspection_.perform(*action, run);
 }
 
@@ -37,7 +37,7 @@ void InspectionTabs::show_again(std::string_view shown) {
     inspection_.inspector.select(word_in(shown, "selected"));
     inspection_.followed.follow(word_in(shown, "follows"), screen_.playhead());
     const std::string tab = word_in(shown, "tab");
-    open_ = tab == "inspector" || tab == "follow" || tab == "events" ? tab : "";
+    open_ = tab == "inspector" || tab == "events" ? tab : "";
 }
 
 void InspectionTabs::mark_stage() {
@@ -57,10 +57,8 @@ void InspectionTabs::add_to(Json& state, double seconds) {
     seconds_left_ = seconds_between;
     state["tab"] = open_;
     if (open_.empty()) return;
-    state["tabPage"] =
-        page_json(open_ == "events"   ? inspection_.events.page(run, context_.say)
-                  : open_ == "follow" ? inspection_.followed.page(run, context_.say)
-                                      : inspection_.inspector.page(run, context_.say));
+    state["tabPage"] = page_json(open_ == "events" ? inspection_.events.page(run, context_.say)
+                                                   : inspection_.page(run, context_.say));
 }
 
 }  // namespace brokerscope::sim::web

@@ -55,7 +55,7 @@ await runTests(site, {
   ])),
 
   'a record is followed by its name, on a phone too': () => site.visit(link, phone, async page => {
-    await tab(page, 'Follow')
+    await tab(page, 'Inspector')
     await block(page, 'followed').fill('shop/3')
     await page.keyboard.press('Enter')
     await rows(page, 'life').filter({ hasText: 'at offset 3' }).first().waitFor()

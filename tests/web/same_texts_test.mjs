@@ -99,9 +99,9 @@ const throughARun = [
     },
   },
   {
-    lines: ['click tab:sidePanel:2', 'click widget:followed', 'type shop/3', 'key Return'],
+    lines: ['click widget:followed', 'type shop/3', 'key Return'],
     blocks: '.inspection',
-    clicks: page => tab(page, 2).then(() => enter(page, 'followed', 'shop/3')),
+    clicks: page => enter(page, 'followed', 'shop/3'),
   },
   {
     lines: ['click tab:sidePanel:0', 'click button:applyFix'],

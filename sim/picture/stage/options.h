@@ -98,7 +98,7 @@ struct Options {
     /// Of the open problem. The latest is the caption while the run plays. With any, the problem is
     /// the picture's subject, and its cards are as large as they can be.
     std::vector<std::pair<core::trace::EventId, std::string>> steps = {};
-    std::set<std::string> subjects = {};  ///< the clients and partitions that those steps are about
+    std::set<std::string> subjects = {};  ///< the nodes and partitions that those steps are about
     bool offers_layers = true;
     /// Of a fault that a tool starts. Nothing: it lasts until the run comes to rest.
     std::optional<core::Duration> fault_length = {};

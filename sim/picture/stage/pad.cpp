@@ -128,7 +128,8 @@ void Pad::card(Rect rect, const Card& card) {
                                            card.record.number.value, card.node);
     const std::string id = source.card_entity(card.record, usual, card.place);
     if (card.is_ringed || source.emphasis.ringed.contains(id) ||
-        (card.sign && source.emphasis.marked.contains(card.record)) ||
+        (card.sign && (source.emphasis.marked.contains(card.record) ||
+                       source.emphasis.marked.contains(card.shown_as.value_or(card.record)))) ||
         (id.starts_with("record:") && source.is_ringed(card.record, card.sign.has_value())))
         scene::draw_attention(sketch, rect, theme);
     std::string state = card.state;

@@ -50,12 +50,12 @@ Source::Source(const scene::Moment& moment, const scene::Look& look, const Optio
         cast = options.live->cast;
         emphasis = options.live->emphasis;
         layers.set(Layer::watermarks, emphasis.zoom.has_value());
-    } else {
-        cast_nodes(look);
-        cast_topics();
-        emphasize(look, options);
     }
     layers = layers.with(options.shown, options.hidden);
+    if (is_live) return;
+    cast_nodes(look);
+    cast_topics();
+    emphasize(look, options);
 }
 
 void Source::cast_nodes(const scene::Look& look) {
@@ -77,7 +77,7 @@ void Source::cast_nodes(const scene::Look& look) {
         // An instance that may be added later would tell the future.
         if (const std::string id = "node:" + client.id;
             client.dormant && node(client.id) == nullptr && !look.focus.contains(id) &&
-            !look.kept.contains(id))
+            !look.kept.contains(id) && !options_.subjects.contains(client.id))
             continue;
         if (client.producer || !client.consumer) cast.producers.push_back({client.id, {client.id}});
         if (!client.consumer) continue;
@@ -120,7 +120,8 @@ void Source::emphasize(const scene::Look& look, const Options& options) {
     // The other run of a comparison has a record at another offset, so its ring goes by its name.
     emphasis.ringed = look.focus;
     const auto is_record = [](const std::string& id) { return id.starts_with("record:"); };
-    if (!options.focus.empty() && (std::erase_if(emphasis.ringed, is_record) > 0 || options.scores))
+    if (!options.focus.empty() &&
+        (std::erase_if(emphasis.ringed, is_record) > 0 || options.scores || shows(Layer::flow)))
         for (const scenario::RecordName& record : options.focus)
             focus_.insert({name(record.client), trace::RecordNumber{record.number}});
     for (const scenario::RecordName& record : options.records)

@@ -199,12 +199,13 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     // A large picture gets larger cards before it gets more of them, and a projector's even more
     // so.
     const bool is_half = size.width < size.height * 1.7;
-    const Size ample = look.theme.name == "projector"
-                           ? Size{is_half ? 660.0 : 1080.0, 300}
-                           : Size{!is_half ? (pad.shows(Layer::leaders) ? 1250.0 : 1060.0)
-                                  : !has_tools || look.places > 0 ? 740.0
-                                                                  : 1000.0,
-                                  300};
+    const Size ample =
+        look.theme.name == "projector"
+            ? Size{is_half ? 660.0 : 1080.0, 300}
+            : Size{!is_half ? (pad.shows(Layer::leaders) || !flow.empty() ? 1250.0 : 1060.0)
+                   : !has_tools || look.places > 0 ? 740.0
+                                                   : 1000.0,
+                   300};
     const double factor = std::min(std::max(level, upright), std::max(fit(ample), 1.0));
 
     list.size = {size.width / factor, size.height / factor};

@@ -65,7 +65,7 @@ Block FollowedRecord::page(Playhead& run, const Speech& say) const {
     Block page;
     Block& head = page.add(Kind::row);
     Block& field =
-        head.add(Kind::field, "followed", say("Record name, such as shop/3"), {Verb::follow});
+        head.add(Kind::field, "followed", say("Follow a record, such as shop/3"), {Verb::follow});
     field.label = say("Record to follow");
     field.value = name_;
     if (!name_.empty()) {
@@ -74,11 +74,7 @@ Block FollowedRecord::page(Playhead& run, const Speech& say) const {
         stop.label = say("Stop following");
     }
     if (rows.empty()) {
-        page.add_text(name_.empty()
-                          ? say("Enter a record name, or click a record in a log and press F. Its "
-                                "history appears here, and it is highlighted in every view.")
-                          : say("This record has no events yet."),
-                      Tone::quiet);
+        if (!name_.empty()) page.add_text(say("This record has no events yet."), Tone::quiet);
         return page;
     }
     Block& history = page.add(Kind::table, "life");

@@ -1,6 +1,14 @@
 #include "sim/screen/inspector/inspection.h"
+#include <algorithm>
+#include <iterator>
 
 namespace brokerscope::sim::ui {
+
+Block Inspection::page(Playhead& run, const Speech& say) const {
+    Block both = inspector.page(run, say);
+    std::ranges::move(followed.page(run, say).parts, std::back_inserter(both.parts));
+    return both;
+}
 
 bool Inspection::perform(const Action& action, Playhead& run) {
     switch (action.verb) {

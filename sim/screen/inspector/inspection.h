@@ -1,5 +1,5 @@
 #pragma once
-// The three pages that look into a run at its cursor, and what their controls do.
+// The pages that look into a run at its cursor, and what their controls do.
 
 #include "sim/screen/inspector/event_list.h"
 #include "sim/screen/inspector/followed_record.h"
@@ -12,6 +12,8 @@ struct Inspection {
     FollowedRecord followed;
     EventList events;
 
+    /// What is selected, and below it the history of the followed record.
+    Block page(Playhead& run, const Speech& say) const;
     /// False: the action is for another page.
     bool perform(const Action& action, Playhead& run);
     /// The selection and the followed record, as more words for a link (`Viewer::shown`).

@@ -38,7 +38,9 @@ public:
             return column.add_text(
                 say_("After your change, the event this step waits for no longer happens."),
                 Tone::mistake, "lessonOutcome");
+        const bool stands_alone = column.parts.empty();
         add_lines(column, outcome_lines(screen_, playhead, say_.language()), "lessonOutcome");
+        if (stands_alone && !column.parts.empty()) column.parts.back().tone = Tone::caption;
         if (screen_.phase != Phase::finished) return;
         add_section(column, msg("Settings:"), listed(screen_.settings));
         add_section(column, msg("Log messages:"), listed(screen_.says));

@@ -4,6 +4,7 @@
 #include "sim/explain/rerun/settings_in_force.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/view/records/program_account.h"
+#include "sim/picture/scene/partition_nodes.h"
 #include "sim/picture/scene/sentences/harm_words.h"
 #include "sim/picture/scene/visible.h"
 #include "sim/scenario/format/forms.h"
@@ -232,10 +233,21 @@ void Problems::fold_the_rest(stage::Options& options) const {
         needs_controllers |= names_any(step.text, cluster.controllers);
         if (const auto partition = field(event, "partition", recording_->names()))
             options.subjects.insert(*partition);
-        for (const scenario::Client& client : recording_->scenario().clients)
-            if (step.text.contains(client.id)) options.subjects.insert(client.id);
+        for (const std::string& node : recording_->scenario().node_ids())
+            if (step.text.contains(node)) options.subjects.insert(node);
     }
     options.folds_controllers = !needs_controllers;
+    // Only the flow has cards for direct calls.
+    if (!recording_->scenario().services.empty() &&
+        std::ranges::none_of(options.subjects, [](const auto& one) { return one.contains('/'); }))
+        return options.set(stage::Layer::flow, true);
+    // One partition leaves room for its few consumers to have boxes of their own.
+    if (const std::string topic = options.zoomed_topic();
+        !topic.empty() &&
+        std::ranges::count_if(recording_->scenario().clients, [&](const scenario::Client& one) {
+            return one.consumer && scene::uses_topic(one, topic);
+        }) <= 2)
+        options.set(stage::Layer::effects, true);
     // A stall or a loss in the log is a matter of replicas, whoever the steps name.
     const Harm* harm = shown_harm();
     if (needs_replicas || harm == nullptr || !harm->is_on_a_card() ||

@@ -6,7 +6,9 @@
 #include "sim/language/speech.h"
 #include "sim/picture/scene/timeline/timeline.h"
 #include "sim/scenario/load.h"
+#include "sim/screen/files/opening.h"
 #include "sim/session/library.h"
+#include "sim/tell/report/report_text.h"
 
 namespace brokerscope::sim::ui {
 
@@ -101,6 +103,22 @@ private:
 };
 
 }  // namespace
+
+Block report_page(const Recording& run, bool shows_results, const Speech& say) {
+    Block page;
+    if (!shows_results || is_truncated(run)) {
+        page.add_text(say(shows_results ? truncated_notice
+                                        : msg("The report appears at the end of the run.")),
+                      Tone::quiet);
+        return page;
+    }
+    if (run.program() != nullptr)
+        page.add_text(
+            say("The program failed this trial of a crash test. The checks below see only Kafka."),
+            Tone::title);
+    page.add(Block::Kind::report, "report", to_text(run.report(), say.language(), false, true));
+    return page;
+}
 
 Block explanation_page(const Recording& run, const std::string& check,
                        const std::vector<scenario::Scenario>& variants, const std::string& language,

@@ -4,7 +4,6 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/page/table_view.h"
 #include "gui/panels/comparison.h"
-#include "sim/screen/results/verdict_page.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/paths.h"
 
@@ -30,7 +29,7 @@ namespace trace = core::trace;
 
 namespace {
 
-/// The events of the rows in the Follow panel.
+/// The events of the rows in the history of the followed record.
 std::vector<trace::EventId> history_in(const QWidget& window) {
     const auto* life = window.findChild<gui::TableView*>(QStringLiteral("life"));
     EXPECT_NE(life, nullptr);
@@ -39,13 +38,6 @@ std::vector<trace::EventId> history_in(const QWidget& window) {
         events.push_back(trace::EventId{life->table().row(row).action.number()});
     return events;
 }
-
-std::vector<sim::ui::VerdictRow> verdict_in(const gui::Workspace& workspace) {
-    return sim::ui::verdict_rows(workspace.recording(), workspace.speech());
-}
-
-constexpr int found_column = 2;
-constexpr int result_column = 3;
 
 }  // namespace
 
@@ -84,7 +76,7 @@ TEST(Story, the_life_of_a_record_is_whole_and_each_row_goes_there) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle"});
     it.workspace.follow("shop/3");
-    it.lines({"key V", "key F", "key End"});
+    it.lines({"key V", "key I", "key End"});
     std::set<std::string> kinds;
     const std::vector<trace::EventId> events = history_in(it.window);
     for (std::size_t row = 0; row < events.size(); ++row) {
@@ -201,53 +193,15 @@ TEST(Story, it_cannot_be_done_is_proved_and_the_search_can_be_stopped) {
     it.lines({"click button:impossible", "wait idle", "expect options were tried"});
 }
 
-TEST(Story, a_row_of_the_verdict_goes_to_where_it_went_wrong) {
-    ScriptedWindow it;
-    it.lines({"open dup-lost-response", "wait idle", "key End", "key V", "key V"});
-    const auto* verdict = it.window.findChild<QTableView*>(QStringLiteral("verdict"));
-    ASSERT_NE(verdict, nullptr);
-    int witnessed = 0;
-    for (int row = 0; row < verdict->model()->rowCount(); ++row) {
-        const auto cell = [&](int column) {
-            return verdict->model()->index(row, column).data().toString();
-        };
-        EXPECT_FALSE(cell(found_column).isEmpty()) << row;
-        EXPECT_FALSE(cell(result_column).isEmpty()) << row;
-        const trace::EventId event =
-            verdict_in(it.workspace).at(static_cast<std::size_t>(row)).event;
-        if (event == trace::no_event) continue;  // nothing to see: the check found nothing
-        ++witnessed;
-        it.line(QStringLiteral("click row:verdict:%1").arg(row));
-        EXPECT_EQ(it.workspace.playback()->position().event, event);
-        it.workspace.playback()->to_end();
-    }
-    EXPECT_GE(witnessed, 1);
-}
-
-TEST(Story, the_verdict_shows_the_whole_reason_of_the_selected_row) {
-    ScriptedWindow it;
-    it.lines({"open dup-lost-response", "wait idle", "key End", "key V", "key V"});
-    const auto* verdict = it.window.findChild<QTableView*>(QStringLiteral("verdict"));
-    const auto* reason = it.window.findChild<QLabel*>(QStringLiteral("reason"));
-    ASSERT_NE(reason, nullptr);
-    EXPECT_EQ(reason->text().toStdString(),
-              "dup-log: Not guaranteed, because the producer is not idempotent (shop).");
-    it.line(QStringLiteral("click row:verdict:%1").arg(verdict->model()->rowCount() - 1));
-    EXPECT_EQ(it.window.findChild<QLabel*>(QStringLiteral("reason")), nullptr)
-        << "a count has no reason";
-}
-
-TEST(Story, the_verdict_starts_with_the_account_and_the_named_guarantee) {
+TEST(Story, the_report_has_the_account_and_the_named_guarantee) {
     ScriptedWindow it;
     it.line(QString::fromStdString(
         "open " + source_path("tests/verdicts/account/alo-compacted-events.yaml")));
     it.lines({"wait idle", "key End", "key V", "key V"});
-    EXPECT_EQ(it.window.findChild<QLabel*>(QStringLiteral("account"))->text().toStdString(),
-              "100 orders: 18 charged once, 82 removed by compaction before billing read them");
-    const QModelIndex first =
-        it.window.findChild<QTableView*>(QStringLiteral("verdict"))->model()->index(0, 0);
-    EXPECT_EQ(first.data().toString().toStdString(), "at-least-once");
-    EXPECT_FALSE(verdict_in(it.workspace).front().holds);
+    const QString report = it.window.findChild<QLabel*>(QStringLiteral("report"))->text();
+    EXPECT_TRUE(report.simplified().contains(
+        u"100 orders: 18 charged once, 82 removed by compaction before billing read them"));
+    EXPECT_TRUE(report.contains(u"at-least-once")) << qPrintable(report);
 }
 
 TEST(Story, the_guarantees_page_agrees_with_the_verdict) {
@@ -268,14 +222,14 @@ TEST(Story, the_guarantees_page_agrees_with_the_verdict) {
 
 TEST(Story, what_an_unclean_election_cut_off_is_named_and_its_life_tells_it) {
     ScriptedWindow it;
-    it.lines({"open repl-unclean-election", "wait idle", "key End", "key V", "key V"});
+    it.lines({"open repl-unclean-election", "wait idle", "key End"});
     std::vector<std::string> lost;
-    for (const sim::ui::VerdictRow& row : verdict_in(it.workspace))
-        if (row.check == "lost-acked") lost = row.records;
+    const sim::Recording& run = it.workspace.recording();
+    for (const sim::Harm& harm : run.harms())
+        if (harm.kind == sim::Harm::Kind::lost) lost.push_back(to_string(harm.record, run.names()));
     ASSERT_EQ(lost.size(), 4U);
-    it.line(gui::toQt("expect " + lost.front()));
     it.workspace.follow(lost.front());
-    it.lines({"key V", "key F"});
+    it.lines({"key V", "key I"});
     bool cut_off = false;
     for (const trace::EventId event : history_in(it.window)) {
         gui::Playback& playback = *it.workspace.playback();

@@ -1,10 +1,8 @@
 #include "gui/page/table_view.h"
 #include "gui/panels/inspection_panel.h"
-#include "gui/panels/results/verdict_panel.h"
-#include "sim/screen/results/verdict_page.h"
+#include "gui/panels/results/details_panel.h"
 #include "tests/gui/page/open_workspace.h"
 
-#include <QAbstractItemModelTester>
 #include <QLabel>
 #include <QLineEdit>
 #include <QTextBrowser>
@@ -12,11 +10,10 @@
 namespace brokerscope::gui {
 namespace {
 
-using Mode = QAbstractItemModelTester::FailureReportingMode;
 using Panels = tests::OpenWorkspace;
 
 TEST_F(Panels, a_life_grows_with_the_cursor) {
-    FollowPanel panel(workspace_, nullptr);
+    InspectorPanel panel(workspace_, nullptr);
     panel.show();
     const auto life = [&] {
         const auto* view = panel.findChild<TableView*>();
@@ -41,7 +38,7 @@ TEST_F(Panels, a_life_grows_with_the_cursor) {
 }
 
 TEST_F(Panels, typing_survives_while_the_run_moves) {
-    FollowPanel panel(workspace_, nullptr);
+    InspectorPanel panel(workspace_, nullptr);
     panel.show();
     workspace_.follow("shop/1");
     auto* field = panel.findChild<QLineEdit*>();
@@ -52,28 +49,22 @@ TEST_F(Panels, typing_survives_while_the_run_moves) {
     EXPECT_EQ(workspace_.followed(), "shop/2");
 }
 
-TEST_F(Panels, a_verdict_is_told_only_when_all_is_revealed) {
+TEST_F(Panels, the_report_is_told_only_when_all_is_revealed) {
     workspace_.setRevealsAll(false);
-    VerdictPanel panel(workspace_, nullptr);
+    DetailsPanel panel(workspace_, nullptr);
     panel.show();
+    panel.explain("");
     ASSERT_TRUE(workspace_.engine().waitUntilIdle());
-    EXPECT_EQ(panel.findChild<TableView*>(), nullptr);
-    EXPECT_EQ(panel.findChild<QLabel*>(QStringLiteral("sentence")), nullptr);
+    EXPECT_EQ(panel.findChild<QLabel*>(QStringLiteral("report")), nullptr);
     EXPECT_EQ(panel.findChild<QTextBrowser*>(), nullptr);
     workspace_.setRevealsAll(true);
-    QAbstractItemModel* model = panel.findChild<TableView*>()->model();
-    const QAbstractItemModelTester tester(model, Mode::Fatal);
-    ASSERT_GT(model->rowCount(), 0);
-    EXPECT_FALSE(panel.findChild<QLabel*>(QStringLiteral("sentence"))->text().isEmpty());
-    bool witnessed = false;
-    for (const ui::VerdictRow& row : ui::verdict_rows(workspace_.recording(), workspace_.speech()))
-        witnessed = witnessed || row.event != trace::no_event;
-    EXPECT_TRUE(witnessed);
+    ASSERT_NE(panel.findChild<QLabel*>(QStringLiteral("report")), nullptr);
 }
 
 TEST_F(Panels, a_finding_is_explained_and_its_times_are_links) {
-    VerdictPanel panel(workspace_, nullptr);
+    DetailsPanel panel(workspace_, nullptr);
     panel.show();
+    panel.explain("");
     ASSERT_TRUE(workspace_.engine().waitUntilIdle());
     auto* story = panel.findChild<QTextBrowser*>();
     ASSERT_NE(story, nullptr);

@@ -1,5 +1,6 @@
 // What a step shows on the stage, and that it never shows an answer early.
 
+#include "sim/lessons/play/staging.h"
 #include "sim/lessons/lint/mentions.h"
 #include "sim/lessons/lint/spoilers.h"
 #include "sim/lessons/play/player.h"
@@ -48,6 +49,21 @@ TEST(Comparison, does_not_stop_before_the_first_run_has_sent_anything) {
     EXPECT_EQ(number_at(parse_value("leo(orders/0)").value(), left.cursor), 3);
     EXPECT_EQ(number_at(parse_value("count(acked)").value(), left.cursor), 0)
         << "it waits for replicas";
+}
+
+TEST(Story, the_first_chapter_shows_the_orders_that_fail_and_those_that_wait) {
+    LessonPlayer player(prepare(from_library("basics/shop-1-queue.yaml", "why-a-queue")).value());
+    player.stand_at(3);
+    ASSERT_EQ(player.phase(), Phase::asking);
+    EXPECT_THAT(stage_of(player), testing::AllOf(HasSubstr("2 failed"), HasSubstr("#3 #4"),
+                                                 HasSubstr("Charged: 2 #1 #2")));
+    EXPECT_THAT(stage_of(player, true),
+                testing::AllOf(HasSubstr("2 waiting"), HasSubstr("#1 #2 #3 #4")));
+}
+
+TEST(Story, a_crash_in_a_challenge_lasts_as_long_as_the_solution_needs) {
+    const Lesson lesson = from_library("basics/shop-2-log.yaml", "the-log");
+    EXPECT_EQ(staging_of(lesson, lesson.steps.size() - 1, false).fault_length, core::seconds(60));
 }
 
 /// At the takeaway, with every challenge skipped.

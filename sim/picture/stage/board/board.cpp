@@ -49,8 +49,9 @@ void add_columns(const Source& source, Board& board) {
     const bool only_replicas =
         source.emphasis.zoom && board.rows.size() == 1 && board.rows.front().main != nullptr;
     for (const std::string& broker : source.cast.brokers)
-        if (!only_replicas || std::ranges::count(board.rows.front().replicas, source.name(broker),
-                                                 &ReplicaView::node) > 0)
+        if (!only_replicas || source.emphasis.subjects.contains(broker) ||
+            std::ranges::count(board.rows.front().replicas, source.name(broker),
+                               &ReplicaView::node) > 0)
             board.columns.push_back({.node = broker, .state = source.node(broker)});
     if (board.rows.size() == 1 && board.columns.size() <= stacked_max)
         board.form = Board::Form::stacked;

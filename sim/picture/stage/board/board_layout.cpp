@@ -149,9 +149,9 @@ double consumers_width(const Pad& pad, const Board& board, bool is_crowded) {
 
 double upright_producers_height(const Pad& pad, const Board& board) {
     if (pad.source.is_live) return 68;
-    if (board.producers.size() == 1 && code_width(board.producers, 1) > 0)
-        return least_height(pad, board.producers, upright_width - 20);
-    return board.producers.empty() ? 0 : board.producers.size() == 1 ? 80 : 92;
+    if (board.producers.size() == 1)
+        return std::max(least_height(pad, board.producers, upright_width - 20), 80.0);
+    return board.producers.empty() ? 0 : 92;
 }
 
 double upright_consumers_height(const Pad& pad, const Board& board) {

@@ -99,7 +99,11 @@ void draw_sign(Pad& pad, const Board& board, const Row& row, Point at) {
 void draw_signs(Pad& pad, const Board& board) {
     std::vector<const Row*> marked;
     for (const Row& row : board.rows)
-        if (!row.harms.empty() || row.blockage) marked.push_back(&row);
+        // What a consumer has done is marked on its own cards, if there are any. The log is intact.
+        if (row.blockage || std::ranges::any_of(row.harms, [&](const Harm* harm) {
+                return harm->is_in_log() || !board.has_cards || board.is_level;
+            }))
+            marked.push_back(&row);
     std::ranges::stable_sort(marked, std::greater(), urgency_of);
     std::vector<double> taken;
     for (const Row* row : marked) {

@@ -173,6 +173,8 @@ double draw_shelf(Pad& pad, const Shelf& shelf, Rect area) {
         pad.frame_part(area, sprite_id(!shelf.entity.empty() ? shelf.entity
                                        : shelf.is_queue      ? "queue"
                                                              : without_numbers(shelf.title)));
+    // An empty tray only keeps its place, except where the user sends the records.
+    if (shelf.is_queue && shelf.total == 0 && !pad.source.is_live) return area.bottom();
     if (shelf.code) {
         draw_code(pad, *shelf.code, area);
         return area.bottom();
@@ -240,7 +242,8 @@ std::vector<Card> cards_in_view(const Pad& pad, const Shelf& shelf, std::size_t 
     if (!shelf.is_queue) std::ranges::reverse(order);
     std::ranges::stable_sort(order, {}, [&](std::size_t i) {
         const Card& card = shelf.cards[i];
-        return std::pair(!source.emphasis.records.contains(card.record),
+        return std::pair(!source.emphasis.records.contains(card.record) &&
+                             !source.emphasis.records.contains(card.shown_as.value_or(card.record)),
                          !card.sign || source.is_live);
     });
     order.resize(std::min(order.size(), places));
@@ -278,7 +281,7 @@ void arrange(const Pad& pad, std::vector<Box>& boxes, Rect area, double middle, 
         for (Box& box : boxes)
             for (Shelf& shelf : box.shelves)
                 if (shelf.is_queue && shelf.cards.empty())
-                    shelf = {shelf.title, Shelf::Need::optional};
+                    shelf = {.title = shelf.title, .need = Shelf::Need::optional, .is_queue = true};
     while (is_cramped() && give_way(boxes, Shelf::Need::optional)) continue;
     while (stack(pad, boxes, area) > area.height + 0.5)
         if (!give_way(boxes, Shelf::Need::required)) return tile(boxes, area);

@@ -19,8 +19,10 @@ public:
           reader_(reader),
           partitions_(source_.partitions()),
           need_(is_crowded ? Need::optional : Need::required) {
-        std::erase_if(partitions_,
-                      [&](trace::Partition one) { return !source_.reads(reader, one); });
+        std::erase_if(partitions_, [&](trace::Partition one) {
+            // Those of other partitions would have the numbers of this one's records.
+            return !source_.reads(reader, one) || source_.emphasis.zoom.value_or(one) != one;
+        });
         if (const auto* spec = source_.spec(reader); spec != nullptr && spec->process.given)
             process_ = &spec->process;
     }

@@ -46,7 +46,7 @@ public:
         add_producer_id(pad_, box_);
         if (only_calls) {
             add_calls();
-        } else {
+        } else if (!add_lost()) {
             if (pad_.shows(Layer::buffers)) add_buffer();
             if (pad_.shows(Layer::acks)) add_acks();
             if (pad_.shows(Layer::buffers)) add_failures();
@@ -72,6 +72,24 @@ private:
             box_.shelves.push_back({error == core::ErrorCode::request_timed_out
                                         ? pad_.say("timed out")
                                         : std::string(core::to_string(error))});
+    }
+
+    /// When the problem is their loss, they are all that matters of the producer. False: it is not.
+    bool add_lost() {
+        const Emphasis& emphasis = source_.emphasis;
+        if (!emphasis.has_problem || !emphasis.is_at_rest) return false;
+        std::vector<RecordId> lost;
+        for (const Harm* harm : source_.harms)
+            if (harm->kind == Harm::Kind::lost &&
+                source_.text(harm->record.client) == producer_.node)
+                lost.push_back(harm->record);
+        if (std::ranges::none_of(lost, [&](RecordId one) { return emphasis.marked.contains(one); }))
+            return false;
+        box_.shelves.push_back({pad_.say("Acked: {}", state_ != nullptr ? state_->acked : 0)});
+        Card like = card({}, scene::ghost_card(pad_.theme), pad_.say("acked, but lost"));
+        like.sign = HarmSign::lost;
+        add_shelf(pad_.say("Of those, lost: {}", lost.size()), lost, like).tone = Tone::harm;
+        return true;
     }
 
     void add_calls() {
@@ -181,7 +199,11 @@ private:
             Card like = card({}, pad_.harmed_style(),
                              pad_.say("{}, {}", word.in(source_.language), producer_.node));
             like.sign = sign;
-            add_shelf(pad_.say(title, records.size()), records, like).tone = Tone::harm;
+            Shelf& shelf = add_shelf(pad_.say(title, records.size()), records, like);
+            shelf.tone = Tone::harm;
+            if (std::ranges::any_of(
+                    records, [&](RecordId one) { return source_.emphasis.marked.contains(one); }))
+                shelf.need = Need::required;
             if (error != core::ErrorCode::none) shown = error;
         };
         constexpr Translatable count = msg("{} failed");

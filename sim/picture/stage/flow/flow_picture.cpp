@@ -11,7 +11,7 @@ namespace {
 constexpr double flow_card_max = 72;
 constexpr double flow_card_min = 32;
 constexpr double flow_title = 32;
-constexpr double flow_note = 18;
+constexpr double flow_note = 22;
 constexpr double flow_padding = 12;
 constexpr double flow_offsets = 18;
 constexpr double flow_member = 28;
@@ -91,10 +91,10 @@ private:
 };
 
 /// One line reads best, so it is given up only for cards that would be small.
-FlowPlan plan_for(std::vector<Leg>& legs, Size size) {
-    constexpr double comfortable = 48;
+FlowPlan plan_for(std::vector<Leg>& legs, Size size, double least) {
+    constexpr double comfortable = 40;
     const auto largest = [&](bool is_one_line) -> std::optional<FlowPlan> {
-        for (FlowPlan plan{flow_card_max, is_one_line, size.width}; plan.card >= flow_card_min;
+        for (FlowPlan plan{flow_card_max, is_one_line, size.width}; plan.card >= least;
              plan.card -= 2)
             if (const Size needed = plan.place(legs);
                 needed.width <= size.width && needed.height <= size.height)
@@ -109,7 +109,7 @@ FlowPlan plan_for(std::vector<Leg>& legs, Size size) {
         down = largest(false);
     }
     if (across && (!down || down->card <= across->card)) return *across;
-    return down.value_or(FlowPlan{flow_card_min, false, size.width});
+    return down.value_or(FlowPlan{least, false, size.width});
 }
 
 class FlowPainter {
@@ -206,7 +206,9 @@ private:
         const std::vector<Card> cards = cards_in_view(pad_, row, places - (is_cut ? 1 : 0));
         Rect place{line.x, line.y, plan_.card, plan_.card_size().height};
         const auto draw_rest = [&] {
-            pad_.write(place, {fmt::format("+{}", row.total - std::ssize(cards))},
+            const std::int64_t rest = row.total - std::ssize(cards);
+            pad_.write(place,
+                       {rest < 1000 ? fmt::format("+{}", rest) : fmt::format("+{}k", rest / 1000)},
                        pad_.quiet(16, Align::centre));
             place.x += plan_.pitch();
         };
@@ -235,15 +237,20 @@ std::array<Size, 2> least_sizes(const std::vector<Leg>& legs) {
 
 void draw_flow(Pad& pad, std::vector<Leg> legs, Rect area) {
     ASSERT(!legs.empty());
-    const FlowPlan plan = plan_for(legs, {area.width, area.height});
-    const Size used = plan.place(legs);
-    const double stretch = plan.is_one_line ? area.width / used.width : 1;
-    const double top = std::round(area.y + (std::max(area.height - used.height, 0.0) / 2));
     std::vector<Station*> stations;
     for (Leg& leg : legs) {
         stations.push_back(&leg.actor);
         if (leg.store) stations.push_back(&*leg.store);
     }
+    double least = flow_card_min;
+    for (const Station* one : stations)
+        for (const Shelf& row : one->rows)
+            if (!row.cards.empty())
+                least = std::max(least, pad.card_width(row.cards.back().record));
+    const FlowPlan plan = plan_for(legs, {area.width, area.height}, least);
+    const Size used = plan.place(legs);
+    const double stretch = plan.is_one_line ? area.width / used.width : 1;
+    const double top = std::round(area.y + (std::max(area.height - used.height, 0.0) / 2));
     for (Station* one : stations)
         one->rect = {area.x + (one->rect.x * stretch), top + one->rect.y, one->rect.width * stretch,
                      one->rect.height};

@@ -32,7 +32,7 @@ public:
             const scenario::Client* client = source_.scenario.client(producer.node);
             if (client == nullptr || !client->producer) continue;
             for (const scenario::Send& send : client->producer->send) {
-                if (!send.calls.empty()) return direct_legs(*client, send.calls.front());
+                if (!send.calls.empty()) return direct_legs(*client, send.calls);
                 if (Way way = way_from(send.topic, {}); way.rank() > best.rank()) {
                     best = std::move(way);
                     first = client;
@@ -93,9 +93,15 @@ private:
         return made;
     }
 
-    /// Only the first few are kept as cards.
-    static void add(Shelf& shelf, Card one) {
-        if (std::cmp_less(shelf.total++, Shelf::cards_max)) shelf.cards.push_back(std::move(one));
+    /// A row has room for only a few, so it keeps the latest, and those that the picture is about.
+    void add(Shelf& shelf, Card one) const {
+        ++shelf.total;
+        shelf.cards.push_back(std::move(one));
+        if (shelf.cards.size() < 2 * Shelf::cards_max) return;
+        std::size_t left = shelf.cards.size();
+        std::erase_if(shelf.cards, [&](const Card& card) {
+            return left-- > Shelf::cards_max && !source_.emphasis.records.contains(card.record);
+        });
     }
 
     Station sender(const scenario::Client& client) {
@@ -136,7 +142,12 @@ private:
                 .places = places_};
     }
 
-    std::vector<Leg> direct_legs(const scenario::Client& client, const std::string& name) {
+    std::vector<Leg> direct_legs(const scenario::Client& client,
+                                 const std::vector<std::string>& services) {
+        const auto named = std::ranges::find_if(services, [&](const std::string& one) {
+            return source_.emphasis.subjects.contains(one);
+        });
+        const std::string& name = named != services.end() ? *named : services.front();
         Leg caller{sender(client)};
         Station service{.nodes = {name}, .icon = Icon::consumer, .rows = {Shelf{}}, .places = 2};
         Shelf done;
@@ -241,8 +252,11 @@ private:
             return station;
         }
         const std::string& node = reader.members.front();
-        if (pad_.shows(Layer::consumer_code) &&
-            (source_.emphasis.subjects.empty() || source_.emphasis.subjects.contains(node)))
+        // In a pipeline, there is room only for the code of a step that the problem is about.
+        if (const scenario::ConsumerSpec* spec = source_.spec(reader);
+            pad_.shows(Layer::consumer_code) &&
+            (source_.cast.readers.size() == 1 ||
+             (source_.emphasis.subjects.contains(node) && !spec->process.emit.empty())))
             station.code = consumer_code(source_, node);
         Shelf& shelf = station.rows.emplace_back();
         const auto all = source_.history.polled.of(source_.name(node), source_.now());

@@ -2,8 +2,10 @@
 // Reads a picture of the stage as a person does.
 
 #include "sim/picture/scene/drawing/draw_list.h"
+#include "sim/picture/scene/drawing/text_metrics.h"
 
 #include <string>
+#include <vector>
 
 namespace brokerscope::sim::scene {
 
@@ -17,6 +19,27 @@ inline std::string words_in(const DrawList& list, std::string_view id = {}) {
             (id.empty() || entity->bounds.contains(item.rect.centre())))
             words += (words.empty() ? "" : " ") + item.text;
     return words;
+}
+
+/// A line for each text that is cut, lies on another or is outside the picture.
+inline std::vector<std::string> unreadable_in(const DrawList& list) {
+    std::vector<std::string> faults;
+    std::vector<Item> earlier;
+    for (Item item : list.items) {
+        if (item.text.empty()) continue;
+        const double width = text_width(item.text, item.style);
+        const double before = (item.rect.width - width) * static_cast<int>(item.style.align) / 2;
+        const double height = 0.7 * item.style.size;  // of a capital letter
+        item.rect = {item.rect.x + before, item.rect.centre().y - (height / 2), width, height};
+        if (item.text.ends_with("…")) faults.push_back(item.text + " is cut");
+        if (!Rect{-1, -1, list.size.width + 2, list.size.height + 2}.contains(item.rect))
+            faults.push_back(item.text + " is outside");
+        for (const Item& other : earlier)
+            if (other.rect.intersects(item.rect))
+                faults.push_back(item.text + " is on " + other.text);
+        earlier.push_back(item);
+    }
+    return faults;
 }
 
 /// A message passes over what is on its way.

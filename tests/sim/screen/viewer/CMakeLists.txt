@@ -1,7 +1,8 @@
 brokerscope_test(sim/screen/viewer
-    SOURCES continuation_test.cpp motion_test.cpp pace_test.cpp rebalance_test.cpp records_test.cpp
+    SOURCES continuation_test.cpp first_screen_test.cpp motion_test.cpp pace_test.cpp rebalance_test.cpp records_test.cpp
             search_test.cpp
-    DEPENDS sim/screen/viewer sim/screen/search sim/screen/document sim/lessons/play
+    DEPENDS sim/screen/viewer sim/screen/search sim/screen/document sim/lessons/play sim/screen/problems
+            sim/search/generate
             sim/screen/sandbox/model sim/screen/sandbox/screen sim/screen/playback sim/session sim/scenario
     LIBRARIES fmt::fmt)
 
