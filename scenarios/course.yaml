@@ -86,7 +86,7 @@ tracks:
         question: {en: "What do you gain by putting a queue between two services?", zh: "中间放一个队列，好在哪里？"}
         lessons: [why-a-queue]
         discuss: {en: "Which steps of an app that you use could happen later? Which could not?", zh: "你常用的应用里，哪些步骤可以稍后再做？哪些不行？"}
-        discuss.minutes: 7
+        discuss.minutes: 8
       - id: log
         title: {en: "The log", zh: "日志"}
         question: {en: "Where is a record stored, and for how long?", zh: "消息存在哪里，能存多久？"}
@@ -99,7 +99,7 @@ tracks:
         lessons: [commit-and-crash]
         labs: [lab-charge-twice, lab-wrong-totals]
         discuss: {en: "Which is worse for a payment: a loss or a duplicate?", zh: "对一笔付款来说，丢失和重复哪个更糟？"}
-        discuss.minutes: 9
+        discuss.minutes: 10
       - id: sends
         title: {en: "Failed sends", zh: "发送失败"}
         question: {en: "What does a missing response mean?", zh: "没有响应意味着什么？"}

@@ -32,12 +32,12 @@ lesson:
   question: {en: "Where are the orders, and how long do they stay there?", zh: 订单存在哪里，能存多久？}
   minutes: 4
   needs: [why-a-queue]
-  terms: [producer, consumer, record, topic, log, offset, position, lag, retention]
+  terms: [producer, consumer, record, timestamp, topic, log, offset, position, lag, retention]
   show: {views: [stage], nodes: [shop, billing], hide: [leaders, requests, watermarks, buffers, acks, score]}
   steps:
     - say:
-        en: "The shop is a [[producer]]: it sends each order as a [[record]] to the topic orders. Each card is one record: a value with a timestamp."
-        zh: 商店是[[producer]]：它把每笔订单作为一条[[record]]，发到主题 orders。每张卡片是一条消息，带有内容和时间戳。
+        en: "The shop is a [[producer]]: it sends each order as a [[record]] to the topic orders. Each card is one record: a value with a [[timestamp]]."
+        zh: 商店是[[producer]]：它把每笔订单作为一条[[record]]，发到主题 orders。每张卡片是一条消息，带有内容和[[timestamp]]。
       until: {record.appended: {record: shop/1}}
       focus: [shop]
       pace: express

@@ -41,7 +41,7 @@ lesson:
   id: commit-and-crash
   title: {en: "3. Lost or charged twice", zh: 三、丢失还是重复}
   question: {en: "Where does a consumer continue after a crash?", zh: 消费者宕机之后，从哪里继续？}
-  minutes: 7
+  minutes: 6
   needs: [the-log]
   terms: [commit, committed-offset, effect, at-least-once, at-most-once, transaction, inbox]
   show: {views: [stage], nodes: [billing], layers: [consumer-code], hide: [leaders, requests, buffers, acks, causes]}

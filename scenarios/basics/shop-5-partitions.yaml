@@ -63,7 +63,7 @@ lesson:
   id: share-the-work
   title: {en: "5. Partitions and order", zh: 五、分区与顺序}
   question: {en: "How do two consumers share the work, and what happens to the order?", zh: 两个消费者怎样分担工作，顺序又会怎样？}
-  minutes: 8
+  minutes: 7
   needs: [send-and-retry]
   terms: [partition, consumer-group, key, rebalance]
   show: {views: [stage], nodes: [billing-1, billing-2], layers: [keys, effects], hide: [leaders, requests, watermarks, buffers, acks]}
@@ -151,22 +151,13 @@ lesson:
         en: "Across partitions, the order was only luck. Each customer's own orders are still in order."
         zh: 跨分区的顺序只是碰巧。同一位顾客的订单依然有序。
     - compare: [calm, takeover]
-      from: {record.appended: {record: shop/2}}
       until: {record.processed: {}, nth: 5}
       pace: express
       show: {hide: [leaders, requests, watermarks, buffers, acks]}
       look: [processed]
-      ask:
-        en: "billing-1 has crashed, and stays down. What happens to the orders in its partition?"
-        zh: billing-1 宕机了，而且迟迟不恢复。它负责的分区里的订单会怎样？
-      answers:
-        - text: {en: "They wait until billing-1 is back", zh: 一直等到 billing-1 恢复}
-          why: {en: "The group notices that its heartbeats have stopped.", zh: 消费者组会发现它的心跳停了。}
-        - text: {en: "billing-2 takes them over", zh: 由 billing-2 接手}
-          right: {processed: 5, lost-effect: 0}
       reveal:
-        en: "After 45 s without a heartbeat, the group gives that partition to billing-2. This is a [[rebalance]]."
-        zh: 45 秒收不到心跳，消费者组就把这个分区交给 billing-2。这叫[[rebalance]]。
+        en: "billing-1 crashes. After 45 s without its heartbeat, the group gives its partition to billing-2. This is a [[rebalance]]."
+        zh: billing-1 宕机。45 秒收不到心跳，消费者组就把它的分区交给 billing-2。这叫[[rebalance]]。
     - compare: [calm, shipping]
       pace: express
       look: [processed]

@@ -204,9 +204,14 @@ void draw_document_headline(Pad& pad, Rect line, const Options& options, const S
     if (options.tool) return draw_tool_hint(pad, path, *options.tool, !options.targets.empty());
     Button find{.id = "find", .text = pad.say("Find a key or value")};
     if (path.width < 520) find.name = std::exchange(find.text, pad.say("Find"));
-    const Button layers = layers_button(pad, options);
-    const double width = std::min(pad.width_of(find) + pad.width_of(layers) + 6, path.width);
-    pad.button_row({path.right() - width, path.y, width, path.height}, {layers, find});
+    std::vector<Button> buttons{layers_button(pad, options)};
+    double width = std::min(pad.width_of(buttons.front()), path.width);
+    // Find has a key, and the way out of a zoom has none.
+    if (path.width >= 280 || options.zoom.empty()) {
+        width = std::min(width + pad.width_of(find) + 6, path.width);
+        buttons.push_back(find);
+    }
+    pad.button_row({path.right() - width, path.y, width, path.height}, buttons);
     draw_zoom_path(pad, {path.x, path.y, path.width - width - 8, path.height}, options, topics);
 }
 

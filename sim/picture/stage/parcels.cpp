@@ -25,6 +25,13 @@ struct Parcel {
     const trace::Message& message() const { return view->message; }
     bool is_stopped() const { return is_dropped || is_blocked; }
     bool is_request() const { return message().kind == trace::Kind::request; }
+    /// Empty unless it is the response of a broker that has rejected its records.
+    std::string_view error() const {
+        using enum core::ErrorCode;
+        const bool is_known = cargo != nullptr && !is_request() && cargo->error != none &&
+                              cargo->error != unknown_server_error;
+        return is_known ? core::to_string(cargo->error) : std::string_view();
+    }
     bool has_records() const {
         return cargo != nullptr && (is_request() || message().api == core::ApiKey::fetch ||
                                     message().api == core::ApiKey::share_fetch);
@@ -180,8 +187,7 @@ private:
         if (const Cargo* cargo = parcel.cargo) {
             name += fmt::format(" ({})", words_of(parcel));
             state += pad_.say(", records: {}", cargo->count);
-            if (cargo->error != core::ErrorCode::none)
-                state += pad_.say(", {}", core::to_string(cargo->error));
+            if (!parcel.error().empty()) state += pad_.say(", {}", parcel.error());
             if (cargo->attempt > 1) state += pad_.say(", try {}", cargo->attempt);
         }
         entities_[head.message] =
@@ -263,8 +269,7 @@ private:
     void draw_tag(const Parcel& parcel, Rect rect) {
         std::string tag;
         if (parcel.has_records() && parcel.cargo->attempt > 1) tag = pad_.say("retry");
-        if (parcel.cargo != nullptr && parcel.cargo->error != core::ErrorCode::none)
-            tag = core::to_string(parcel.cargo->error);
+        if (!parcel.error().empty()) tag = parcel.error();
         if (parcel.view->held_by >= 0) tag = pad_.say("held");
         if (parcel.is_blocked) tag = pad_.say("blocked");
         if (parcel.is_dropped) tag = pad_.say("dropped");

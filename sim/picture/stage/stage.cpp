@@ -114,6 +114,14 @@ void draw_live(Pad& pad, Size size, const Options& options) {
     if (options.is_menu_open && !is_upright) draw_layer_menu(pad, area);
 }
 
+/// The width from which on a picture gets larger cards instead of more of them.
+double ample_width(const scene::Look& look, bool has_details, bool has_tools) {
+    const bool is_half = look.size.width < look.size.height * 1.7;
+    if (look.theme.name == "projector") return is_half ? 660 : 1080;
+    if (!is_half) return has_details ? 1250 : 1060;
+    return !has_tools || look.places > 0 ? 740 : 1000;
+}
+
 }  // namespace
 
 Layers layers_for(const scenario::Scenario& scenario) {
@@ -168,7 +176,6 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
     if (source.shows(Layer::flow) && !source.emphasis.zoom) flow = flow_of(pad);
     const bool is_close_up = !flow.empty() || has_close_up(source);
     Board board = is_close_up ? Board{} : fill_board(pad);
-
     const Size size{std::max(look.size.width, 20.0), std::max(look.size.height, 20.0)};
     const bool has_tools = !tools_of(options).empty();
     // The flow has its own counts.
@@ -188,26 +195,16 @@ scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const
                                 !has_tools && !options.scores
                             ? 24
                             : 0;
-    double level = 0;
-    if (flow.empty())
-        level = fit(is_close_up ? close_up_least
-                                : least_size(pad, board, false, {.above_clients = lift}));
-    else
-        for (const Size least : least_sizes(flow))
-            level = std::max(level, fit({least.width, least.height + chips}));
+    double level =
+        fit(is_close_up ? close_up_least : least_size(pad, board, false, {.above_clients = lift}));
+    if (!flow.empty()) {
+        const auto [across, down] = least_sizes(flow);
+        level = std::max(fit({across.width, across.height + chips}),
+                         fit({down.width, down.height + chips}));
+    }
     const double upright = is_close_up || level >= 1 ? 0 : fit(least_size(pad, board, true));
-    // A large picture gets larger cards before it gets more of them, and a projector's even more
-    // so.
-    const bool is_half = size.width < size.height * 1.7;
-    const Size ample =
-        look.theme.name == "projector"
-            ? Size{is_half ? 660.0 : 1080.0, 300}
-            : Size{!is_half ? (pad.shows(Layer::leaders) || !flow.empty() ? 1250.0 : 1060.0)
-                   : !has_tools || look.places > 0 ? 740.0
-                                                   : 1000.0,
-                   300};
+    const Size ample{ample_width(look, pad.shows(Layer::leaders) || !flow.empty(), has_tools), 300};
     const double factor = std::min(std::max(level, upright), std::max(fit(ample), 1.0));
-
     list.size = {size.width / factor, size.height / factor};
     const double side = list.size.width >= 1100 ? 24 : margins.width / 2;
     const Rect area{side, headline, list.size.width - 2 * side, list.size.height - margins.height};

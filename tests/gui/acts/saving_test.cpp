@@ -24,9 +24,7 @@
 #include <QProcess>
 #include <QScopeGuard>
 #include <QStandardPaths>
-#include <QTableView>
 #include <QTemporaryDir>
-#include <QTextBrowser>
 
 #include <sys/resource.h>
 
@@ -162,10 +160,7 @@ TEST_F(Saving, a_truncated_trace_has_a_banner_and_no_verdict) {
         window.revealAll();
         lines({"key End", "wait 5s"});
         EXPECT_EQ(banner->isVisible(), truncated);
-        const auto* checks = window.findChild<QTableView*>(u"verdict"_s);
-        const auto* explanation = window.findChild<QTextBrowser*>(u"story"_s);
-        EXPECT_EQ(checks == nullptr || checks->model()->rowCount() == 0, truncated);
-        EXPECT_EQ(explanation == nullptr || explanation->toPlainText().isEmpty(), truncated);
+        EXPECT_EQ(window.findChild<QLabel*>(u"report"_s) == nullptr, truncated);
         EXPECT_EQ(window.findChild<QAction*>(u"webPage"_s)->isEnabled(), !truncated);
     }
     lines({"refuse expectations", "open dup-lost-response"});

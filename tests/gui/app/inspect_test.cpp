@@ -160,7 +160,8 @@ private:
 };
 
 TEST_F(Inspect, a_click_on_each_kind_of_thing_shows_its_true_values) {
-    line(QStringLiteral("open group-zombie-gc"));
+    lines(
+        {"open group-zombie-gc", "click button:layers", "click button:show:polling", "key Escape"});
     gui::Playback& playback = *workspace.playback();
     std::map<EntityKind, int> seen;
     for (const int part : {2, 5, 9}) {

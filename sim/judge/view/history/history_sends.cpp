@@ -106,10 +106,8 @@ public:
             writer_.requests_.find({is_request ? fact.from : fact.to,
                                     is_request ? fact.to : fact.from, fact.correlation_id});
         if (request == writer_.requests_.end()) return;
-        // A fault can respond in place of the broker, and that must not look like an ack.
-        for (const Cargo& cargo : request->second.second)
-            if (is_request || cargo.error != unanswered)
-                history_.cargo[fact.message].push_back(cargo);
+        // A fault can respond in place of the broker. Its error is then not known, but it is one.
+        history_.cargo[fact.message] = request->second.second;
         if (!is_request) writer_.requests_.erase(request);
     }
     void operator()(const trace::MessageLost& fact) {

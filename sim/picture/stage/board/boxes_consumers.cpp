@@ -19,10 +19,11 @@ public:
           reader_(reader),
           partitions_(source_.partitions()),
           need_(is_crowded ? Need::optional : Need::required) {
-        std::erase_if(partitions_, [&](trace::Partition one) {
-            // Those of other partitions would have the numbers of this one's records.
-            return !source_.reads(reader, one) || source_.emphasis.zoom.value_or(one) != one;
-        });
+        std::erase_if(partitions_,
+                      [&](trace::Partition one) { return !source_.reads(reader, one); });
+        // The records of other partitions can have the same numbers as those of the zoomed one.
+        if (const auto zoom = source_.emphasis.zoom; zoom && source_.reads(reader, *zoom))
+            partitions_ = {*zoom};
         if (const auto* spec = source_.spec(reader); spec != nullptr && spec->process.given)
             process_ = &spec->process;
     }

@@ -109,8 +109,9 @@ TEST(Layers, sequence_numbers_show_why_a_batch_counts_as_a_duplicate) {
 
 TEST(Layers, an_injected_error_does_not_look_like_an_ack) {
     Film film = library_film("idempotence/idem-first-batch-hole");
-    EXPECT_THAT(words_in(layered(film.behind("batch.appended"))),
-                AllOf(HasSubstr("response"), Not(HasSubstr("ack #1"))));
+    EXPECT_THAT(
+        words_in(layered(film.behind("batch.appended"))),
+        AllOf(HasSubstr("#1 rejected"), Not(HasSubstr("ack #1")), Not(HasSubstr("UNKNOWN"))));
 }
 
 TEST(Layers, the_buffer_is_full_when_send_fails_for_lack_of_space) {
