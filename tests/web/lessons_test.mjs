@@ -145,6 +145,44 @@ await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed
     }
   },
 
+  'each answer of the story is in view on a small phone, in both languages': async () => {
+    const chapters = ['why-a-queue', 'the-log', 'commit-and-crash', 'send-and-retry', 'share-the-work',
+      'a-broker-fails', 'why-so-fast']
+    const questions = chapters.flatMap(id => JSON.parse(brokerscope('--json', 'lesson', 'show', id)).steps
+      .flatMap((step, index) => step.answers?.length ? [[id, index]] : []))
+    const hidden = []
+    for (const language of ['en', 'zh']) {
+      await site.visit(`?lang=${language}#course`, { ...phone, viewport: { width: 375, height: 553 } }, async page => {
+        for (const [id, index] of questions) {
+          await page.evaluate(() => { location.hash = 'glossary' })
+          await page.locator('.glossary').waitFor()
+          await page.evaluate(hash => { location.hash = hash }, `lesson=${id}&step=${index + 1}`)
+          await page.locator(`[data-step="${index}"][data-phase=asking] .is-answer`).first().waitFor()
+          await shoot(page, `small-${language}-${id}-${index + 1}`)
+          const isInView = await page.locator('.is-answer').evaluateAll(all => all.every(one => {
+            const { x, bottom } = one.getBoundingClientRect()
+            return one.contains(document.elementFromPoint(x + 40, bottom - 6))
+          }))
+          if (!isInView) hidden.push(`${language} ${id} ${index + 1}`)
+        }
+      })
+    }
+    assert.ok(questions.length > 15)
+    assert.deepEqual(hidden, [])
+  },
+
+  'a chapter is opened from the strip, and has a timeline only in its challenge': () =>
+    site.visit('#lesson=why-a-queue', desktop, async page => {
+      await press(page, 'button:chapter:the-log')
+      await page.locator('header').getByText('2. The log').waitFor()
+      assert.ok(!await page.locator('.timeline').isVisible())
+      await page.goto(`${site.url}#lesson=the-log&step=6`)
+      await entity(page, 'button:play').waitFor()
+      await press(page, 'button:crash')
+      await press(page, 'node:billing')
+      await page.getByText('Goal reached').waitFor()
+    }),
+
   'a phone shows one of two compared runs at a time': () =>
     site.visit('#lesson=a-broker-fails&step=5', phone, async page => {
       await described(page, 'button:right-run', /selected/)
