@@ -32,7 +32,8 @@ cp "$build/bin/engine.mjs" "$app/engine.js"
     --enable-{nontrapping-float-to-int,reference-types,multivalue} \
     --merge-similar-functions --dce --remove-unused-{names,brs} --optimize-instructions --precompute \
     --simplify-locals --vacuum --reorder-locals --coalesce-locals --merge-blocks --reorder-locals --vacuum \
-    --duplicate-function-elimination --output "$build/page/engine.wasm"
+    --duplicate-function-elimination --dae --remove-unused-module-elements --rse --remove-unused-brs \
+    --simplify-locals --vacuum --reorder-locals --duplicate-function-elimination --output "$build/page/engine.wasm"
 zstd -19 --long=24 --quiet --stdout "$build/page/engine.wasm" >"$app/engine.bin"
 cp "$modules/fzstd/esm/index.mjs" "$app/fzstd.js"
 cp "$modules/gifenc/dist/gifenc.esm.js" "$app/gifenc.js"

@@ -51,6 +51,7 @@ nlohmann::json json_of(const std::vector<Module>& modules) {
                         {"lessons", module.lessons},
                         {"further", module.further},
                         {"labs", module.labs},
+                        {"story", module.is_story},
                         {"discuss.minutes", module.discuss_minutes}});
         if (!module.discuss.in("en").empty()) json.back()["discuss"] = json_of(module.discuss);
     }
