@@ -139,7 +139,8 @@ double TimelinePanel::across(QPointF place) {
 }
 
 sim::scene::TimelineState TimelinePanel::state() {
-    if (std::exchange(marked_, workspace_.sharedRecording()) != workspace_.sharedRecording())
+    if (std::exchange(marked_, workspace_.sharedRecording()) != workspace_.sharedRecording() ||
+        !marks_)
         marks_.emplace(*marked_, workspace_.language());
     const bool shows_all = !in_lesson_ && workspace_.revealsAll();
     sim::scene::TimelineState now =

@@ -217,6 +217,7 @@ trace::EventId Problems::event() const {
 
 /// What the answer does not name gives its room to what it does.
 void Problems::fold_the_rest(stage::Options& options) const {
+    if (!diagnosis_ || diagnosis_->steps.empty()) return;
     const scenario::Cluster& cluster = recording_->scenario().cluster;
     const auto names_any = [](const std::string& text, const auto& nodes) {
         return std::ranges::any_of(nodes, [&](const auto& node) { return text.contains(node.id); });
@@ -336,7 +337,7 @@ stage::Options Problems::staging() const {
             std::holds_alternative<trace::RecordProcessed>(event.payload))
             workers.insert(event.node);
     if (workers.size() > 1) options.set(stage::Layer::effects, true);
-    if (diagnosis_ && !diagnosis_->steps.empty()) fold_the_rest(options);
+    fold_the_rest(options);
     return options;
 }
 

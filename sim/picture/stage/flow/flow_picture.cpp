@@ -40,7 +40,7 @@ struct FlowPlan {
     }
     double height_of(const Station& one) const {
         const double head = flow_title + 4 + (has_note_line(one) ? flow_note : 0);
-        if (shows_code(one)) return head + one.code->height();
+        if (one.code && shows_code(one)) return head + one.code->height();
         if (one.nodes.size() > 1)
             return head + (flow_member * static_cast<double>(std::min(one.nodes.size(), 3UZ)));
         return head + (row_height(one) * static_cast<double>(one.rows.size()));

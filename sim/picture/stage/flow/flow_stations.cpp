@@ -2,6 +2,8 @@
 
 #include "sim/picture/stage/flow/flow.h"
 
+#include "core/base/assert.h"
+
 #include <ranges>
 
 namespace brokerscope::sim::stage {
@@ -105,6 +107,7 @@ private:
     }
 
     Station sender(const scenario::Client& client) {
+        ASSERT(client.producer.has_value());
         std::int64_t planned = 0;
         for (const scenario::Send& send : client.producer->send)
             planned += std::min(send.count, places_max);
