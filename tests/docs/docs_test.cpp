@@ -96,11 +96,15 @@ void expect_shown_lines(const Example& example, const Output& output) {
 
 /// A newcomer's first pages must not look simpler than the product.
 void expect_nothing_omitted(const Example& example, const Output& output) {
-    const auto is_shown = [](const std::string& line) {
-        return !line.empty() && !line.starts_with("sweep: ");  // its progress
-    };
-    EXPECT_EQ(std::ranges::count_if(output.lines, is_shown), std::ssize(example.lines))
-        << example.place << ": " << output.text;
+    // On a slow machine, a sweep also prints its progress, and each finding as soon as it has one.
+    std::size_t shown = 0;
+    for (bool is_early_finding = false; const std::string& line : output.lines) {
+        is_early_finding = line.starts_with("Found: ") || line.starts_with("已发现：") ||
+                           (is_early_finding && line.starts_with("     "));
+        const bool is_progress = line.starts_with("sweep: ") || line.ends_with(" candidates tried");
+        if (!line.empty() && !is_progress && !is_early_finding) ++shown;
+    }
+    EXPECT_EQ(shown, example.lines.size()) << example.place << ": " << output.text;
 }
 
 TEST(Docs, every_example_prints_what_the_page_shows) {
