@@ -166,6 +166,18 @@ def refusal(run):
     return text
 
 
+def test_a_controller_that_lags_behind_the_majority_is_no_damage(serve):
+    create(serve, "quorum", "end")
+    log = Path("data/controller-2/__cluster_metadata-0/00000000000000000000.log")
+    data, end = log.read_bytes(), 0
+    while end < len(data) // 2:
+        end += 12 + int.from_bytes(data[end + 8 : end + 12])
+    log.write_bytes(data[:end])
+    server = serve(*DATA, *NOTHING_LOST)
+    assert served(server) == EXPECTED
+    assert "brokerscope:" not in server.output()
+
+
 @pytest.mark.parametrize("stop", ["end", "kill"])
 @pytest.mark.parametrize("cluster", CLUSTERS)
 def test_an_intact_folder_starts_without_a_word(serve, cluster, stop):

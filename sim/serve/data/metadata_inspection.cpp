@@ -166,10 +166,18 @@ private:
                                   copy.last().end.value, last_change_.end.value)};
     }
 
+    /// A record needs only a majority, so the others may stop without it. They fetch it later.
+    bool only_lags(const MetadataCopy& copy) const {
+        const auto whole = std::ranges::count_if(
+            copies_, [&](const MetadataCopy& one) { return one.is_voter && !problem_of(one); });
+        return !damage_of(copy) && copy.scan.has_batches &&
+               2 * whole > std::ssize(cluster_.controllers);
+    }
+
     void check_voter(const MetadataCopy& copy, const MetadataCopy* intact,
                      const MetadataCopy& best) {
         const auto problem = problem_of(copy);
-        if (!problem) return check_quorum_state(copy);
+        if (!problem || only_lags(copy)) return check_quorum_state(copy);
         const std::string said = reader_.shown(problem->path) + ' ' + problem->what;
         const MetadataCopy& source = intact != nullptr ? *intact : best;
         if (source.is_usable())
