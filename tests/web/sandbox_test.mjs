@@ -45,7 +45,8 @@ await runTests(site, {
     await site.visit(link, { ...phone, colorScheme: 'dark' }, async page => {
       await described(page, 'button:score:lost', lost)
       await shoot(page, 'sandbox-loss-phone-dark')
-      await press(page, 'button:explain')
+      // The button moves when the cause arrives, which can be at any moment.
+      await entity(page, 'button:explain').press('Enter')
       await callout(page, 'before the record was replicated')
       await shoot(page, 'walkthrough-phone-dark')
       await press(page, 'button:trace')
