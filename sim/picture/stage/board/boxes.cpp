@@ -55,7 +55,9 @@ struct ShelfPlan {
         const bool is_inline = shelf.rows > 0 && width >= inline_width;
         lines = title_lines(pad, shelf, is_inline ? title_width - 4 : width);
         const double text = shelf_line * static_cast<double>(lines.size());
-        first = is_inline ? Point{title_width, 3} : Point{0, text + 1};
+        // The ring around a problem's record must not cover the title.
+        const double gap = pad.source.emphasis.has_problem ? 6 : 1;
+        first = is_inline ? Point{title_width, 3} : Point{0, text + gap};
         columns = static_cast<std::size_t>(std::max((width - first.x + 4) / (card.width + 4), 1.0));
         height = shelf.rows == 0 ? text : std::max(text, first.y + shelf.rows * pitch() + 2);
         if (shelf.code) height = shelf.code->height();
