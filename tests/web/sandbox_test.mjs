@@ -45,8 +45,9 @@ await runTests(site, {
     await site.visit(link, { ...phone, colorScheme: 'dark' }, async page => {
       await described(page, 'button:score:lost', lost)
       await shoot(page, 'sandbox-loss-phone-dark')
-      // The button moves when the cause arrives, which can be at any moment.
-      await entity(page, 'button:explain').press('Enter')
+      // A short run is explained unasked, and the button moves when that answer arrives.
+      await callout(page, /before the record was replicated|Explain reruns/)
+      await press(page, 'button:explain')
       await callout(page, 'before the record was replicated')
       await shoot(page, 'walkthrough-phone-dark')
       await press(page, 'button:trace')
