@@ -113,7 +113,8 @@ class ClangTidy:
         # One of our own definitions is part of the key only for the files that name it.
         self.definitions = [flag for flag in self.flags if flag.startswith("-DBROKERSCOPE_")]
         shared = [flag for flag in self.flags if flag not in self.definitions]
-        flags = " ".join(shared).replace(str(Path.cwd()), ".")
+        # Sorted again, because the checkout's path has decided their order.
+        flags = " ".join(sorted(flag.replace(str(Path.cwd()), ".") for flag in shared))
         self.setup = f"{version}{flags}{analyze}{text_of('.clang-tidy')}{text_of(__file__)}"
 
     def run(self, changes: list[Change]) -> list[Finding]:

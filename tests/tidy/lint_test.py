@@ -87,6 +87,17 @@ class LintGate(unittest.TestCase):
         (self.folder / "build/dev/compile_commands.json").write_text(commands)
         self.assertIn("1 of them cached", self.expect(1, "core/b.cpp:2:"))
 
+    def test_checkouts_in_different_places_share_the_cache(self):
+        self.write("core/a.cpp", CLEAN)
+        outside = Path(tempfile.mkdtemp(prefix="lint-"))
+        self.addCleanup(shutil.rmtree, outside)
+        for name, cached in (("a", 0), ("z", 1)):  # before and after the library, by name
+            self.folder = Path(shutil.copytree(self.folder, outside / name))
+            command = f"c++ -isystem {outside}/library -isystem {self.folder}/build/generated"
+            commands = json.dumps([{"command": command}])
+            (self.folder / "build/dev/compile_commands.json").write_text(commands)
+            self.expect(0, f"{cached} of them cached")
+
     def test_running_out_of_time_fails(self):
         self.write("core/a.cpp", CLEAN)
         self.expect(1, "ran out of time", "--seconds=0")
