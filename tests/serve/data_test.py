@@ -167,13 +167,15 @@ def test_a_later_version_upgrades_the_folder(serve, run):
     assert "cannot go back to 4.1" in run("serve", *DATA, "--set", 'cluster.version="4.1"', code=2)
 
 
-@pytest.mark.parametrize("sample", ["stopped", "killed"])
-def test_a_folder_of_format_1_needs_its_security_options_once(serve, run, sample):
-    shutil.copytree(ROOT / "tests/compat/4fb680f/served" / sample, "data")
+@pytest.mark.parametrize(("sample", "scenario"), [("stopped", "three"), ("killed", "one")])
+def test_a_folder_of_format_1_needs_its_options_once(serve, run, sample, scenario):
+    samples = ROOT / "tests/compat/4fb680f/served"
+    shutil.copytree(samples / sample, "data")
     before = contents("data")
     assert "served with acls and sasl" in run("serve", *DATA, code=2)
     assert contents("data") == before
-    first = serve(*DATA, "--user", "admin:sample-admin", "--acls", "--super-user", "admin")
+    security = ("--user", "admin:sample-admin", "--acls", "--super-user", "admin")
+    first = serve(str(samples / f"{scenario}.yaml"), *DATA, *security)
     orders = first.values("orders")
     first.end()
     second = serve(*DATA)
@@ -181,9 +183,23 @@ def test_a_folder_of_format_1_needs_its_security_options_once(serve, run, sample
     assert "security.protocol=SASL_PLAINTEXT" in second.output()
 
 
+def test_a_folder_of_format_1_without_its_scenario_lets_nothing_expire(serve):
+    """By Kafka's defaults, the sample's records and offsets have expired by now."""
+    shutil.copytree(ROOT / "tests/compat/4fb680f/served/killed", "data")
+    often = ("log.retention.check.interval.ms=50", "offsets.retention.check.interval.ms=50")
+    options = (*DATA, *(f"--override={one}" for one in often))
+    for more in (("--drop-security", "acls,sasl"), ()):  # the first start upgrades the folder
+        server = serve(*options, *more)
+        time.sleep(1)
+        assert server.values("orders") != []
+        assert server.ask(offsets="billing")["offsets"] != []
+        server.end()
+
+
 def test_a_share_group_has_its_offsets_before_a_member_returns(serve):
-    shutil.copytree(ROOT / "tests/compat/4fb680f/served/stopped", "data")
-    server = serve(*DATA, "--drop-security", "acls,sasl")
+    samples = ROOT / "tests/compat/4fb680f/served"
+    shutil.copytree(samples / "stopped", "data")
+    server = serve(str(samples / "three.yaml"), *DATA, "--drop-security", "acls,sasl")
     assert server.ask(offsets="workers")["offsets"] != []
 
 

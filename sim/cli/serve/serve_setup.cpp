@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <limits>
 
 namespace brokerscope::sim::cli {
 
@@ -47,6 +48,11 @@ std::string stored_cluster(const data::Description& stored) {
         const auto [replicas, min_isr] = replicas_and_min_isr(cluster["brokers"].size());
         cluster["config"]["default.replication.factor"] = replicas;
         cluster["config"]["min.insync.replicas"] = min_isr;
+        // This format has no settings, and Kafka's defaults may delete what its owner meant to
+        // keep. Of the names for the retention time, every other one overrides this one.
+        cluster["config"]["log.retention.hours"] = -1;
+        for (const char* lifetime : {"offsets.retention.minutes", "transactional.id.expiration.ms"})
+            cluster["config"][lifetime] = std::numeric_limits<std::int32_t>::max();
     }
     cluster["cpu"] = {{"per.request", 0}, {"per.KiB", 0}};
     cluster["network"] = {{"latency", "1us"}, {"bandwidth", "100GB/s"}};
