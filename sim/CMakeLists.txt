@@ -16,7 +16,7 @@ foreach(module
         screen/search screen/inspector screen/files screen/results
         lessons/model lessons/challenge lessons/play
         lessons/publish lessons/lint screen/course screen/lesson screen/audit
-        screen/sandbox/model screen/sandbox/screen
+        screen/sandbox/model screen/sandbox/controls
         pages cli/bench cli)
     add_subdirectory(${module})
 endforeach()

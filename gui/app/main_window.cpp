@@ -350,6 +350,8 @@ void MainWindow::onPresenter() {
 void MainWindow::escape() {
     if (start_page_ != nullptr && pages_->currentWidget() == start_page_)
         start_page_->goBack();
+    else if (sandbox() != nullptr && sandbox()->controls().status().can_cancel)
+        sandbox()->press("button:cancel");
     else if (open() && world_->pressControl("button:cancel"))
         return;
     else if (editor_->isAncestorOf(QApplication::focusWidget()))
@@ -448,13 +450,14 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
 /// A control that vanishes leaves its keys to the picture. Qt would hand them to whatever comes
 /// next, which nobody has chosen.
 void MainWindow::onFocusChanged(const QWidget* before, const QWidget* now) {
-    if (now == nullptr || now->window() != this || !open()) return;
+    if (now == nullptr || now->window() != this || (!open() && sandbox() == nullptr)) return;
     const bool inherited = before != nullptr && before->window() == this &&
                            (!before->isVisible() || !before->isEnabled());
     if (inherited || !now->isVisible()) focusPicture();
 }
 
 void MainWindow::focusPicture() {
+    if (sandbox() != nullptr) sandbox()->setFocus();
     if (world_->stage().isVisible()) world_->stage().setFocus();
 }
 

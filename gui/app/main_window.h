@@ -45,7 +45,6 @@ class SearchPanel;
 class ServeBar;
 
 class SandboxPage;
-class PageView;
 class TopBar;
 class DetailsPanel;
 
@@ -234,7 +233,6 @@ private:
     StartPage* start_page_ = nullptr;  // made when it is first wanted
 
     SandboxPage* sandbox_ = nullptr;  // the same
-    PageView* sandbox_settings_ = nullptr;
     QTabWidget* side_ = nullptr;
     QTabWidget* bottom_ = nullptr;
     QSplitter* across_ = nullptr;

@@ -300,7 +300,7 @@ QString Script::going(const QString& verb, const QString& rest) {
         const std::optional<Place> place = parsePlace(rest);
         SandboxPage* live = window_.sandbox();
         if (live != nullptr && place && place->kind != Place::Kind::event)
-            live->seek((place->kind == Place::Kind::later ? live->sandboxScreen().status().now
+            live->seek((place->kind == Place::Kind::later ? live->controls().status().now
                                                           : core::Instant{}) +
                        place->span);
         else if (!place || !goTo(workspace, *place))

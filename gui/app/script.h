@@ -1,19 +1,6 @@
 #pragma once
 // A script does to the window what a person does, and looks: for tests, pictures and guides.
-//
-//   click TARGET [right|alt|ctrl]     double TARGET       menu TARGET ACT[/CHOICE]
-//   choose ENTRY (of the open menu)   key Ctrl+Z           type TEXT
-//   drag TARGET out|TARGET|DX,DY
-//   open SCENARIO [VARIANT]           lesson ID           answer N
-//   seek 3.2s|+10ms|#1234             step N|-N           resize 1280x720
-//   language zh    theme dark         save FILE
-//   wait idle|paused|2.5s|state TEXT  expect TEXT         refuse TEXT
-//   shot FILE [SCALE]                 dump FILE           quit
-//
-// TARGET is an entity of a picture (`node:broker-1`, `event:812`), `button:NAME` or `widget:NAME`
-// (an object's name), `row:TABLE:N`, `tab:TABS:N`, or `text:LABEL` of a button. Time passes only
-// where a line says so, by frames of a sixtieth of a second, so that two runs show the same. A `#`
-// begins a comment. `expect` and `refuse` look for a text anywhere on the screen.
+// Its commands are in docs/guides/gui.md. Time passes by frames of a sixtieth of a second.
 
 #include "gui/app/simulated_input.h"
 

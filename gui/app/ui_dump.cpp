@@ -73,7 +73,8 @@ QJsonArray rowsOf(const QAbstractItemView& view) {
 }
 
 QString textOf(const QWidget& widget) {
-    if (const auto* label = qobject_cast<const QLabel*>(&widget)) return label->text();
+    if (const auto* label = qobject_cast<const QLabel*>(&widget))
+        return label->text().remove(u'\u2060');
     if (const auto* button = qobject_cast<const QAbstractButton*>(&widget)) return button->text();
     if (const auto* edit = qobject_cast<const QLineEdit*>(&widget)) return edit->text();
     if (const auto* combo = qobject_cast<const QComboBox*>(&widget)) return combo->currentText();

@@ -111,7 +111,7 @@ void MainWindow::addRunCommands() {
     add(run, u"nextOf"_s, msg("Next event for selection"), {Qt::SHIFT | Qt::Key_Right},
         of_selection(&Playback::nextOf), selected);
     add(run, u"previousOf"_s, msg("Previous event for selection"), {Qt::SHIFT | Qt::Key_Left},
-        of_selection(&Playback::previousOf), selected);
+        of_selection(&Playback::previousOf), pressing("rewind", selected));
     add(run, u"cause"_s, msg("Go to cause"), {Qt::CTRL | Qt::Key_Left}, moving(&Playback::to_cause),
         behind_start);
     add(run, u"effect"_s, msg("Go to effect"), {Qt::CTRL | Qt::Key_Right},
@@ -146,20 +146,24 @@ void MainWindow::addPaceCommands() {
     add(run, u"express"_s, msg("Fast-forward"), {Qt::Key_E}, express,
         {.enabled = is_open,
          .checked = [this] { return open() && workspace_.playback()->express(); }});
-    add(run, u"realTime"_s, msg("Play in real time"), {Qt::Key_T},
+    add(
+        run, u"realTime"_s, msg("Play in real time"), {Qt::Key_T},
         [this] { workspace_.playback()->set_real_time(!workspace_.playback()->real_time()); },
-        {.enabled = is_open,
-         .checked = [this] { return open() && workspace_.playback()->real_time(); }});
+        pressing("real-time", {.enabled = is_open, .checked = [this] {
+                                   return sandbox() != nullptr
+                                              ? sandbox()->controls().state().is_real_time
+                                              : open() && workspace_.playback()->real_time();
+                               }}));
     add(CommandGroup::act, u"undo"_s, msg("Undo"), {Qt::CTRL | Qt::Key_Z},
         [this] { sandbox() != nullptr ? sandbox()->press("button:undo") : workspace_.undo(); },
         {.enabled = [this] {
-            return sandbox() != nullptr ? sandbox()->sandboxScreen().status().can_undo
+            return sandbox() != nullptr ? sandbox()->controls().status().can_undo
                                         : workspace_.canUndo();
         }});
     add(CommandGroup::act, u"redo"_s, msg("Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
         [this] { sandbox() != nullptr ? sandbox()->press("button:redo") : workspace_.redo(); },
         {.enabled = [this] {
-            return sandbox() != nullptr ? sandbox()->sandboxScreen().status().can_redo
+            return sandbox() != nullptr ? sandbox()->controls().status().can_redo
                                         : workspace_.canRedo();
         }});
 }
@@ -242,12 +246,14 @@ void MainWindow::addPanelCommands() {
         {.enabled = [this] { return open() && (!lesson_->active() || workspace_.revealsAll()); },
          .needs_trace = true});
     const auto search = [this] {
+        if (sandbox() != nullptr) return showStartPage();
         showBottom(Bottom::events);
         auto* filter = bottom_->currentWidget()->findChild<QLineEdit*>();
         filter->setFocus(Qt::ShortcutFocusReason);
         filter->selectAll();
     };
-    add(view, u"filter"_s, msg("Filter events"), {Qt::Key_Slash}, search, {.enabled = is_open});
+    add(view, u"filter"_s, msg("Filter events"), {Qt::Key_Slash}, search,
+        {.enabled = [this] { return open() || sandbox() != nullptr; }});
     add(view, u"reveal"_s, msg("Reveal results"), {Qt::CTRL | Qt::Key_R}, [this] { revealAll(); },
         {.enabled = [this] { return open() && !workspace_.revealsAll(); }, .line_before = true});
 }
@@ -298,7 +304,8 @@ void MainWindow::addFileCommands() {
             {.whole = [this](double scale) { return pictureOf(*this, scale); },
              .page = page(),
              .title = openTitle(),
-             .sandbox = sandbox() != nullptr ? std::optional(sandbox()->list()) : std::nullopt},
+             .sandbox =
+                 sandbox() != nullptr ? std::optional(sandbox()->stage().list()) : std::nullopt},
             web_page, this);
         dialog->open();
     };

@@ -61,8 +61,8 @@ void MainWindow::openText(const sim::Continuation& from, bool keeps_time,
 
 void MainWindow::asDocument(std::function<void()> then) {
     if (SandboxPage* page = sandbox()) {
-        const sim::sandbox::Screen& live = page->sandboxScreen();
-        return openText({live.scenario_text(), live.status().now}, true, std::move(then));
+        const sim::sandbox::Controls& live = page->controls();
+        return openText({live.sandbox().scenario_text(), live.status().now}, true, std::move(then));
     }
     if (!lesson_->active()) return then();
     lesson_->askToReveal([this, next = std::move(then)] {

@@ -43,17 +43,13 @@ void MainWindow::connectEditing() {
     };
     const auto edit = [this] {
         if (open() && !lesson_->active()) return showEditor(editor_->isHidden());
-        if (sandbox() != nullptr) {
-            sandbox_settings_->setVisible(sandbox_settings_->isHidden());
-            QWidget* filter = sandbox_settings_->widgetOf(u"settingFilter"_s);
-            return (sandbox_settings_->isHidden() ? sandbox_ : filter)->setFocus();
-        }
+        if (sandbox() != nullptr) return sandbox()->toggleSettings();
         editor_->showSettings();
         asDocument([this] { showEditor(true); });
     };
     add(CommandGroup::file, u"edit"_s, msg("Edit"), {Qt::Key_F2}, edit,
         {.enabled = may_edit, .checked = [this] {
-             return sandbox() != nullptr ? !sandbox_settings_->isHidden()
+             return sandbox() != nullptr ? sandbox()->showsSettings()
                                          : open() && !editor_->isHidden();
          }});
     add(CommandGroup::file, u"recent"_s, msg("Open recent…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_O},

@@ -59,7 +59,7 @@ void MainWindow::addToolCommands() {
             else
                 world_->pressControl(button);
             // A fault that is chosen by key starts its aim at a broker.
-            Canvas& canvas = sandbox() != nullptr ? *sandbox() : world_->stage();
+            Canvas& canvas = sandbox() != nullptr ? sandbox()->stage() : world_->stage();
             canvas.setFocus();
             if (canvas.walkedTo().starts_with("node:")) return;
             for (const sim::scene::Entity& one : canvas.list().entities)
@@ -207,7 +207,7 @@ std::function<std::string()> MainWindow::page() const {
         return sim::postmortem_html(sim::incident_of(run, language), language, *theme);
     };
     if (sandbox() != nullptr)
-        return [text = sandbox()->sandboxScreen().scenario_text(), postmortem] {
+        return [text = sandbox()->controls().sandbox().scenario_text(), postmortem] {
             return postmortem(sim::Recording::make(scenario::load(text, "the sandbox").value()));
         };
     return [run = workspace_.sharedRecording(), postmortem] { return postmortem(run); };
@@ -251,7 +251,8 @@ void MainWindow::onLessonOpened() {
 void MainWindow::onLessonStep() {
     commands_.refresh();
     const auto* taken = lesson_->player();
-    timeline_->setActing(taken != nullptr && taken->challenge() != nullptr);
+    timeline_->setActing(taken != nullptr && taken->challenge() != nullptr,
+                         taken != nullptr && lesson_->controller()->may_move_ends());
     fitTimeline();
     toast_->advance(60);  // what was said of the step before
     // What a person chose meanwhile stays until the lesson itself wants another view.

@@ -43,16 +43,20 @@ void MainWindow::connectProblems() {
          .checked = [this] { return wants_tracks_; }});
     connect(world_, &WorldPanel::restaged, this, &MainWindow::fitTracks);
     connect(timeline_, &TimelinePanel::faultEndMoved, editing_, [this](const sim::MovedEnd& moved) {
+        if (auto* lesson = lesson_->controller())
+            return lesson->move_end(moved.faults, moved.length);
         const auto changed = with_fault_length(editing_->draft(), moved.faults, moved.length);
         if (!changed) return say(toQt(changed.error()));
         editing_->change(*changed, scenario::to_string(moved.length));
+        problems_->followToNextRun();
     });
     connect(problems_, &ProblemsPanel::listed, this, [this] {
         const sim::Problems* found = problems_->problems();
         QString title = workspace_.say("Problems");
         if (found != nullptr && !found->list().empty()) title += u" %1"_s.arg(found->list().size());
         side_->setTabText(side_->indexOf(problems_), title);
-        editor_->showResult(found == nullptr        ? QString()
+        editor_->showResult(found == nullptr || sim::is_stand_in(found->recording()->scenario())
+                                ? QString()
                             : found->list().empty() ? workspace_.say("No problems in this run")
                                                     : toQt(title_of(found->list().front())));
         fitTracks();

@@ -15,8 +15,8 @@
 #include "gui/sandbox/share_dialog.h"
 #include "gui/widgets/style.h"
 #include "sim/screen/inspector/inspection.h"
+#include "sim/session/sandbox_run.h"
 
-#include <QHBoxLayout>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QUrl>
@@ -26,38 +26,25 @@ namespace brokerscope::gui {
 using namespace Qt::StringLiterals;
 
 void MainWindow::makeSandbox() {
-    sandbox_ = new SandboxPage(workspace_, manual_, this);
-    sandbox_settings_ = new SimplePage(
-        workspace_, this, PageLook::form,
-        [this] { return sandbox_->sandboxScreen().settings_page(workspace_.language()); },
-        [this](const ui::Action& action) {
-            if (action.verb != ui::Verb::edit_text) return sandbox_->editSettings(action);
-            asDocument([this] { showEditor(true); });
-        });
-    auto* both = new QWidget(this);
-    auto* row = new QHBoxLayout(both);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
-    row->addWidget(sandbox_settings_, 2);
-    row->addWidget(sandbox_, 5);
-    sandbox_settings_->setMinimumWidth(55 * grid);
-    sandbox_settings_->hide();
-    pages_->addWidget(both);
-    connect(sandbox_, &SandboxPage::changed, sandbox_settings_, &PageView::refresh);
+    pages_->addWidget(sandbox_ = new SandboxPage(workspace_, commands_, manual_, this));
     connect(sandbox_, &SandboxPage::changed, this, &MainWindow::showPage);
-    connect(sandbox_, &SandboxPage::searchWanted, this, [this] { showStartPage(QString()); });
+    connect(sandbox_, &SandboxPage::replaced, this,
+            [this](const std::string& text) { noteRecent(keepUnsaved(u"sandbox"_s, text)); });
+    connect(sandbox_, &SandboxPage::textWanted, this,
+            [this] { asDocument([this] { showEditor(true); }); });
     connect(sandbox_, &SandboxPage::lessonWanted, commands_.find(u"next-lesson"_s),
             &QAction::trigger);
-    connect(sandbox_, &SandboxPage::problemsWanted, this, [this](const sim::sandbox::Focus& focus) {
-        asDocument([this, focus] {
-            workspace_.playback()->seek(focus.time);
-            workspace_.follow(focus.record);
-            showSide(focus.check.empty() ? Side::inspector : Side::problems);
-            if (focus.check.empty()) return;
-            problems_->goToFirst();
-            problems_->chooseCheck(focus.check);
-        });
-    });
+    connect(sandbox_, &SandboxPage::explanationWanted, this,
+            [this](const sim::sandbox::Focus& focus) {
+                asDocument([this, focus] {
+                    workspace_.playback()->seek(focus.time);
+                    workspace_.follow(focus.record);
+                    showSide(focus.check.empty() ? Side::inspector : Side::problems);
+                    if (focus.check.empty()) return;
+                    problems_->goToFirst();
+                    problems_->chooseCheck(focus.check, focus.record);
+                });
+            });
 }
 
 QString MainWindow::linkFragment() const {
@@ -69,6 +56,8 @@ QString MainWindow::linkFragment() const {
     std::string shown = workspace_.viewer().shown() + workspace_.inspection().shown();
     if (const sim::Problems* found = problems_->problems(); found != nullptr && found->chosen())
         shown += fmt::format(" problem={} about={}", found->chosen().value_or(0), found->record());
+    shown += fmt::format(" event={} axis={}", workspace_.playback()->position().event.value,
+                         timeline_->axis().halvings());
     shown += bottomShown(Bottom::events)  ? " tab=events"
              : sideShown(Side::inspector) ? " tab=inspector"
                                           : "";
@@ -92,8 +81,8 @@ void MainWindow::addPageCommands() {
     const auto file = CommandGroup::file;
     const auto tab_of = [this](Page list, Page one) {
         return When{.checked = [this, list, one] {
-            const bool is_sandbox =
-                top_->page() == Page::run && open() && isSandbox(workspace_.recording());
+            const bool is_sandbox = top_->page() == Page::run && open() &&
+                                    sim::is_sandbox(workspace_.recording().scenario());
             return is_sandbox ? list == Page::sandbox : top_->page() == list || top_->page() == one;
         }};
     };
@@ -157,7 +146,7 @@ void MainWindow::showSandbox() {
         workspace_.playback()->pause();
         workspace_.setPresenter(false);
     }
-    pages_->setCurrentWidget(sandbox_->parentWidget());
+    pages_->setCurrentWidget(sandbox_);
     sandbox_->setFocus();
     retranslate();
 }
@@ -166,9 +155,6 @@ bool MainWindow::openSandbox(const QString& path) {
     const std::string text = scenarioFileAt(path);
     if (auto saved = sim::sandbox::parse_saved(text)) {
         showSandbox();
-        // The file is about to become the sandbox that is kept for the next start.
-        if (const std::string own = sandbox_->workReplacedBy(*saved); !own.empty() && !manual_)
-            noteRecent(keepUnsaved(u"sandbox"_s, own));
         sandbox_->open(*std::move(saved));
     } else if (const auto continued = sim::parse_continuation(text)) {
         openText(*continued, true);
@@ -179,8 +165,7 @@ bool MainWindow::openSandbox(const QString& path) {
 }
 
 SandboxPage* MainWindow::sandbox() const {
-    return sandbox_ != nullptr && pages_->currentWidget() == sandbox_->parentWidget() ? sandbox_
-                                                                                      : nullptr;
+    return pages_->currentWidget() == sandbox_ ? sandbox_ : nullptr;
 }
 
 }  // namespace brokerscope::gui

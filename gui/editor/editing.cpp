@@ -50,7 +50,7 @@ bool isInLibrary(const QString& path) {
 QString keepUnsaved(const QString& name, const std::string& text) {
     const QDir folder(settingsFolder() + u"/unsaved"_s);
     const QString path = folder.filePath(
-        u"%1-%2.yaml"_s.arg(name, QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss"_s)));
+        u"%1-%2.yaml"_s.arg(name, QDateTime::currentDateTime().toString(u"yyyyMMdd-HHmmss-zzz"_s)));
     return folder.mkpath(u"."_s) && saveFile(path, text, FileKind::scenario, "en") ? path
                                                                                    : QString();
 }

@@ -30,9 +30,6 @@ namespace brokerscope::gui {
 using sim::Branch;
 using EntityIds = std::set<std::string, std::less<>>;
 
-/// Whether it is the run of the live sandbox, as a document.
-inline bool isSandbox(const sim::Recording& run) { return run.scenario().id == "sandbox"; }
-
 class Workspace : public QObject {
     Q_OBJECT
 

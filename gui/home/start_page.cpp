@@ -25,7 +25,10 @@ StartPage::StartPage(Workspace& workspace, const sim::lesson::Library& library,
     addWidget(new SimplePage(
         workspace, this, PageLook::sheet,
         [this] { return withWayBack(course_.describe(library_, progress_, workspace_.speech())); },
-        [this](const ui::Action& action) {
+        [this](ui::Action action) {
+            // IDs that look alike must select the same labs.
+            if (action.verb == ui::Verb::set_student)
+                action.value = fromQt(toQt(action.value).normalized(QString::NormalizationForm_KC));
             if (!course_.perform(action, progress_)) return Q_EMIT asked(action);
             if (action.verb != ui::Verb::find) Q_EMIT progressChanged();
         }));

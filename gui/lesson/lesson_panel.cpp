@@ -129,7 +129,7 @@ void LessonPanel::askForStudent(const std::function<void()>& then) {
         workspace_.say("Your student ID selects your variant of each lab.\nA lab counts only for "
                        "the ID with which you did it."),
         toQt(progress_.student), [this, then](const QString& id) {
-            progress_.student = fromQt(id.trimmed());
+            progress_.student = fromQt(id.normalized(QString::NormalizationForm_KC).trimmed());
             saveProgress();
             Q_EMIT progressChanged();
             then();

@@ -92,6 +92,7 @@ public:
     /// A click on an entity of a canvas while the lesson asks to point at one.
     bool offerPoint(const QString& entity);
     bool asksToPoint() const { return state() == LessonState::point; }
+    lesson::LessonController* controller() const { return controller_.get(); }
     void hint();
     /// Every way to act is tried, as a proof.
     void sayImpossible();

@@ -6,6 +6,7 @@
 #include <QApplication>
 #include <QLayout>
 #include <QScrollArea>
+#include <QScrollBar>
 
 #include <algorithm>
 
@@ -46,9 +47,9 @@ int LessonView::fullLetters() const {
                             std::clamp(std::min(width() / 1440.0, height() / 189.0), 1.0, 2.0));
 }
 
-bool LessonView::fitsWith(int letters, bool has_outcome_aside) {
+bool LessonView::fitsWith(int letters, bool has_outcome_aside, bool is_roomy) {
     has_outcome_aside_ = has_outcome_aside;
-    setLetters(letters);
+    setLetters(letters, is_roomy);
     refresh();
     const auto* scroll = qobject_cast<QScrollArea*>(widgetOf(u"lessonScroll"_s));
     if (scroll == nullptr) return true;  // it has not been shown yet
@@ -57,12 +58,17 @@ bool LessonView::fitsWith(int letters, bool has_outcome_aside) {
     // The columns, and then a grid in them, must have their widths before they are measured.
     for (int round = 0; round < 3; ++round)
         QApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    // Large letters also raise the least height, which the scroll area insists on.
+    if (is_roomy && (scroll->widget()->minimumSizeHint().height() > scroll->height() ||
+                     scroll->verticalScrollBar()->maximum() > 0))
+        return false;
     return scroll->widget()->layout()->totalHeightForWidth(scroll->width()) <= scroll->height();
 }
 
 void LessonView::display(ui::Block page) {
     page_ = std::move(page);
     const int full = fullLetters();
+    if (fitsWith(full, false, true)) return;
     const int least = workspace_.presenter() ? full * 2 / 3 : 12;
     for (int letters = full; letters >= least; letters -= workspace_.presenter() ? 2 : 1)
         if (fitsWith(letters, false) || fitsWith(letters, true)) return;

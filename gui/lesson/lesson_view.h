@@ -33,7 +33,7 @@ private:
     void perform(const ui::Action& action) override { Q_EMIT asked(action); }
     QList<QWidget*> answers() const;
     int fullLetters() const;
-    bool fitsWith(int letters, bool has_outcome_aside);
+    bool fitsWith(int letters, bool has_outcome_aside, bool is_roomy = false);
 
     ui::Block page_;
     bool has_outcome_aside_ = false;

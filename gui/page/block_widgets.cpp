@@ -2,6 +2,7 @@
 
 #include "gui/engine/literal_text.h"
 #include "gui/page/article_view.h"
+#include "gui/page/flow_layout.h"
 #include "gui/page/table_view.h"
 #include "gui/page/tree_view.h"
 #include "gui/widgets/card_button.h"
@@ -15,6 +16,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QProgressBar>
+#include <QRegularExpression>
 #include <QRegularExpressionValidator>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -56,6 +58,8 @@ QWidget* makeBox(const ui::Block& block, PageLook look, QWidget* parent) {
             return withLayout(new QFrame(parent), QBoxLayout::LeftToRight, {indent, 0, indent, 0},
                               grid);
         case BlockKind::card: {
+            if (look == PageLook::callout)
+                return withLayout(new QFrame(parent), down, {2 * grid, 2, grid, 2}, 0);
             const int side = look == PageLook::sheet ? grid : grid / 2;
             return withLayout(new QFrame(parent), down, {side, grid, side, grid}, grid / 2);
         }
@@ -64,7 +68,14 @@ QWidget* makeBox(const ui::Block& block, PageLook look, QWidget* parent) {
             return withLayout(new CardButton({}, u"tile"_s, parent), down,
                               {edge + (grid / 2), edge, edge + (grid / 2), edge}, grid / 2);
         }
-        case BlockKind::grid: return new GridBox(0, look == PageLook::panel, parent);
+        case BlockKind::group:
+            return withLayout(new QFrame(parent), QBoxLayout::LeftToRight, {}, 0);
+        case BlockKind::grid: {
+            auto* box = new QFrame(parent);
+            box->setLayout(new FlowLayout({look == PageLook::panel ? grid : 3 * grid, grid / 2}));
+            box->layout()->setContentsMargins(indent, 0, indent, 0);
+            return box;
+        }
         case BlockKind::tiles:
             return new GridBox(grid * (block.tone == ui::Tone::quiet  ? 22
                                        : block.tone == ui::Tone::code ? 52
@@ -115,6 +126,10 @@ void updateParagraph(QLabel& label, const ui::Block& block, const sim::scene::Th
         block.kind == BlockKind::table ? figuresHtml(block.table, theme) : toQt(block.text);
     // The long name of a setting may break after any dot.
     if (text.size() > unbroken_max && !text.contains(u' ')) text.replace(u"."_s, u".\u200B"_s);
+    // A label would cut a setting that is longer than its line. Only ASCII counts, because
+    // Chinese has no spaces and breaks anywhere.
+    static const QRegularExpression long_setting(u"(?=[!-~]{33})([\\w.]+=)"_s);
+    if (block.tone == ui::Tone::title) text.replace(long_setting, u"\\1\n"_s);
     for (int i = 0; const ui::Block& phrase : block.parts) {
         const QString words = styledText(phrase.text, phrase.tone, theme);
         text += phrase.action.verb == ui::Verb::none
@@ -143,7 +158,7 @@ QPushButton* makeLine(const ui::Block& block, QWidget* parent) {
         line->addWidget(margin);
     }
     QLabel* words = wrapped({}, {}, button);
-    if (!is_answer) words->setProperty("tone", toQt(name_of(block.tone)));
+    words->setProperty("tone", is_answer ? u"answer"_s : toQt(name_of(block.tone)));
     line->addWidget(words, 1);
     return button;
 }
@@ -151,7 +166,8 @@ QPushButton* makeLine(const ui::Block& block, QWidget* parent) {
 void updateLine(CardButton& button, const ui::Block& block) {
     const QList<QLabel*> labels = button.findChildren<QLabel*>();
     const QString sign = block.kind != BlockKind::fold || block.is_on ? QString() : u"› "_s;
-    labels.back()->setText(sign + toQt(block.text));
+    // A word joiner keeps `orders/0` on one line.
+    labels.back()->setText(sign + toQt(block.text).replace(u"/"_s, u"/\u2060"_s));
     button.setAccessibleName(toQt(block.label + " " + block.text).trimmed());
     if (labels.size() == 1) return;
     QLabel* margin = labels.front();
@@ -160,7 +176,7 @@ void updateLine(CardButton& button, const ui::Block& block) {
     if (const int size = (margin->font().pixelSize() * 3 / 2) + 2; block.kind == BlockKind::answer)
         return margin->setFixedSize(size, size);
     margin->setMinimumWidth(0);
-    margin->setMinimumWidth(std::max(7 * grid, margin->sizeHint().width()));
+    margin->setMinimumWidth(std::max(5 * grid, margin->sizeHint().width()));
 }
 
 void updateCard(CardButton& button, const ui::Block& block) {
@@ -291,8 +307,7 @@ GridBox::GridBox(int cell, bool spreads, QWidget* parent)
     : QFrame(parent), cell_(cell), spreads_(spreads) {
     auto* cells = new QGridLayout(this);
     cells->setContentsMargins(0, 0, 0, 0);
-    cells->setHorizontalSpacing(cell > 0 ? grid * 3 / 2 : grid);
-    cells->setVerticalSpacing(cell > 0 ? grid * 3 / 2 : grid / 2);
+    cells->setSpacing(grid * 3 / 2);
 }
 
 void GridBox::setItems(QList<QWidget*> items) {
@@ -307,11 +322,8 @@ void GridBox::resizeEvent(QResizeEvent* event) {
 }
 
 void GridBox::fit() {
-    int cell = std::max(cell_, 1);
-    for (const QWidget* item : std::as_const(items_))
-        if (cell_ == 0) cell = std::max(cell, item->sizeHint().width() + grid);
     const int most = spreads_ ? std::max(static_cast<int>(items_.size()), 1) : 6;
-    const int columns = std::clamp((width() + grid) / cell, 1, most);
+    const int columns = std::clamp((width() + grid) / cell_, 1, most);
     if (std::exchange(columns_, columns) == columns) return;
     auto* cells = static_cast<QGridLayout*>(layout());
     while (const QLayoutItem* old = cells->takeAt(0)) delete old;
@@ -330,6 +342,7 @@ void makeWidget(BlockNode& node, const ui::Block& block, PageLook look, QWidget*
     node.box = makeBox(block, look, parent);
     node.widget = node.box != nullptr ? node.box : makeControl(node, block, parent);
     if (block.kind == BlockKind::card) node.widget->setProperty("kind", u"card"_s);
+    if (block.kind == BlockKind::group) node.widget->setProperty("kind", u"group"_s);
     if (block.kind == BlockKind::report) {
         node.widget->setProperty("kind", u"report"_s);
         static_cast<QLabel*>(node.widget)->setMargin(2 * grid);
@@ -357,6 +370,7 @@ void updateWidget(BlockNode& node, bool is_new, const sim::scene::Theme& theme) 
     } else if (auto* button = qobject_cast<QAbstractButton*>(widget)) {
         button->setText(literalMenuText(toQt(block.text)));
         button->setToolTip(literalToolTip(toQt(block.label)));
+        if (block.kind == BlockKind::button) button->setCheckable(block.is_on);
         button->setChecked(block.is_on);
     } else if (auto* field = qobject_cast<QLineEdit*>(widget)) {
         updateField(*field, block, is_new);

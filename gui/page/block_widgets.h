@@ -30,8 +30,7 @@ struct BlockNode : QObject {
 class GridBox : public QFrame {
     Q_OBJECT
 public:
-    /// `cell` is the least width of a column; 0: that of the widest item. `spreads`: few items get
-    /// the whole width.
+    /// `cell` is the least width of a column. `spreads`: few items get the whole width.
     GridBox(int cell, bool spreads, QWidget* parent);
     void setItems(QList<QWidget*> items);
 

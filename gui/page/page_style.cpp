@@ -23,7 +23,7 @@ QLabel[tone="lead"] { font-size: {large}px; color: {quiet}; }
 QLabel[tone="heading"] { font-size: {heading}px; font-weight: bold; }
 QLabel[tone="title"] { font-weight: bold; }
 QLabel[tone="caption"] { font-size: {caption}px; }
-QLabel[tone="question"] { font-size: {caption}px; font-weight: bold; }
+QLabel[tone="question"] { font-size: {question}px; font-weight: bold; }
 QLabel[tone="quiet"] { color: {quiet}; font-size: {note}px; }
 QLabel[tone="good"] { color: {good}; font-weight: bold; }
 QLabel[tone="mistake"] { color: {mistake}; font-weight: bold; }
@@ -51,13 +51,21 @@ QPushButton[kind="row"]:hover, QPushButton[tone="flat"]:hover { background: {hov
 QPushButton[kind="row"][on="true"] { background: {attention}; }
 QPushButton[kind="tile"][on="true"], QPushButton[kind="answer"][on="true"]
     { background: {tint}; border-color: {accent}; }
+QPushButton[kind="answer"] > QLabel[tone="answer"] { font-size: {answer}px; }
 QPushButton[kind="answer"][tone="good"] { background: {goodTint}; border: 2px solid {good}; }
 QPushButton[kind="answer"][tone="mistake"] { background: {panel}; border: 2px solid {mistake}; }
 QPushButton[kind="tile"]:focus, QPushButton[kind="answer"]:focus { border: 2px solid {accent}; }
 QPushButton[kind="answer"] > QLabel[tone="quiet"]
     { border: 1px solid {quiet}; border-radius: {radius}px; color: {ink}; }
 QFrame[kind="card"] { background: {card}; border: 1px solid {line}; border-radius: 8px; }
-QFrame[kind="card"][tone="primary"] { margin: 4px; }
+QFrame[kind="card"][tone="attention"] { background: {attention}; border: 2px solid {marker}; }
+QFrame[kind="group"] { background: {track}; border-radius: 8px; }
+QFrame[kind="group"] > QLabel
+    { font-size: {large}px; min-width: 30px; qproperty-alignment: AlignCenter; }
+QFrame[kind="group"] > QPushButton:!focus:!checked:!hover
+    { background: transparent; border-color: transparent; }
+QPushButton[kind=""]:checked { background: {panel}; border: 2px solid {ink}; }
+QPushButton[tone="quiet"] { color: {faint}; }
 QComboBox QLineEdit { border: 0; padding: 0; background: transparent; }
 QTableView QPushButton { color: {harm}; background: {harmTint}; font-weight: bold; padding: 0; }
 QTableView QPushButton:!focus { border-color: {harm}; }
@@ -70,13 +78,23 @@ QLineEdit, QComboBox, QPushButton[kind=""] { padding: 8px 12px; border-radius: 8
 QLineEdit, QPlainTextEdit { background: {panel}; }
 )";
 
+constexpr QStringView sandbox_rules =
+    uR"(
+QPushButton[kind=""] { padding: 0 10px; min-height: 32px; max-height: 32px; border-radius: 8px; }
+QPushButton[kind=""]:checked { padding: 0 9px; min-height: 30px; max-height: 30px; }
+QPushButton[kind=""][tone=""]:!focus:!checked { border-color: {quiet}; }
+QFrame[kind="group"] > QPushButton[kind=""] { min-width: 14px; font-size: {large}px; }
+QFrame[kind="group"] > QPushButton[kind=""][tone=""]:!focus:!checked { border-color: transparent; }
+)";
+
 }  // namespace
 
-QString pageStyleOf(const sim::scene::Theme& theme, PageLook look, int letters) {
+QString pageStyleOf(const sim::scene::Theme& theme, PageLook look, int letters, bool is_roomy) {
     const bool is_sheet = look == PageLook::sheet;
     const double size = letters > 0 ? letters : std::max(theme.small, theme.text - 2);
     const QColor panel = colourOf(theme.panel);
     QString rules = page_rules.toString() + (is_sheet ? sheet_rules.toString() : QString());
+    if (look == PageLook::callout || look == PageLook::controls) rules += sandbox_rules;
     const auto put = [&](QStringView name, const QString& value) {
         rules.replace(u'{' + name.toString() + u'}', value);
     };
@@ -86,13 +104,17 @@ QString pageStyleOf(const sim::scene::Theme& theme, PageLook look, int letters) 
     put(u"large", pixels(size + 2));
     put(u"heading", pixels(is_sheet ? size * 1.45 : size + 2));
     put(u"caption", pixels(static_cast<int>(size * 1.3)));
+    put(u"question", pixels(static_cast<int>(size * (is_roomy ? 1.5 : 1.3))));
+    put(u"answer", pixels(is_roomy ? static_cast<int>(size * 1.3) : size));
     put(u"banner", pixels(std::min(size * 2, 40.0)));
     put(u"radius", pixels(static_cast<int>(size * 0.75)));
-    put(u"back", is_sheet ? u"{ground}"_s : u"{panel}"_s);
+    put(u"back", is_sheet || look == PageLook::callout ? u"{ground}"_s : u"{panel}"_s);
     put(u"card", is_sheet ? u"{panel}"_s : u"{ground}"_s);
     put(u"harm", colourOf(theme.violation).name());
     put(u"harmTint", colourOf(theme.harm_tint).name());
     put(u"attention", colourOf(theme.attention_tint).name());
+    put(u"marker", colourOf(theme.attention).name());
+    put(u"track", colourOf(theme.track).name());
     put(u"tint", mixed(accentOf(theme), panel, 0.08).name());
     put(u"goodTint", mixed(colourOf(theme.good), panel, 0.12).name());
     return themed(rules, theme);

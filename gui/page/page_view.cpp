@@ -1,6 +1,7 @@
 #include "gui/page/page_view.h"
 
 #include "gui/page/block_widgets.h"
+#include "gui/page/flow_layout.h"
 #include "gui/widgets/style.h"
 
 #include <QApplication>
@@ -37,6 +38,10 @@ bool fillsRow(const ui::Block& block, bool is_first) {
            (is_first && (kind == Kind::text || kind == Kind::field || kind == Kind::filter));
 }
 
+bool isFlow(const QWidget* box) {
+    return dynamic_cast<const FlowLayout*>(box->layout()) != nullptr;
+}
+
 bool isSameBlock(const ui::Block& one, const ui::Block& other) {
     return one.kind == other.kind && one.id == other.id && one.tone == other.tone &&
            one.table.style == other.table.style;
@@ -68,8 +73,10 @@ QWidget* centered(QWidget* blocks) {
 PageView::PageView(Workspace& workspace, QWidget* parent, PageLook look)
     : QWidget(parent), workspace_(workspace), look_(look), root_(makeNode({}, this)) {
     root_->widget->setObjectName(u"blocks"_s);
-    const int side = look == PageLook::panel ? grid : grid * 3 / 2;
-    root_->widget->layout()->setContentsMargins(side, grid, side, grid / 2);
+    const bool is_of_sandbox = look == PageLook::callout || look == PageLook::controls;
+    const int side = is_of_sandbox ? 3 * grid : look == PageLook::panel ? grid : grid * 3 / 2;
+    root_->widget->layout()->setContentsMargins(side, is_of_sandbox ? grid / 2 : grid, side,
+                                                is_of_sandbox ? grid : grid / 2);
     root_->widget->layout()->setSpacing(look == PageLook::sheet ? grid : grid * 3 / 4);
     scroll_ = scrolled(look == PageLook::sheet ? centered(root_->widget) : root_->widget, this);
     auto* rows = new QVBoxLayout(this);
@@ -98,19 +105,12 @@ void PageView::showEvent(QShowEvent* event) {
     refresh();
 }
 
-void PageView::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    // In a low window, the other blocks need the space.
-    const bool is_tall = height() >= 64 * grid;
-    if (std::exchange(pins_cards_, is_tall) != is_tall && look_ == PageLook::panel) arrange(*root_);
-}
-
-void PageView::setLetters(int pixels) {
-    if (std::exchange(letters_, pixels) != pixels) restyle();
+void PageView::setLetters(int pixels, bool is_roomy) {
+    if (std::exchange(letters_, {pixels, is_roomy}) != std::pair(pixels, is_roomy)) restyle();
 }
 
 void PageView::restyle() {
-    setStyleSheet(pageStyleOf(workspace_.theme(), look_, letters_));
+    setStyleSheet(pageStyleOf(workspace_.theme(), look_, letters_.first, letters_.second));
     if (look_ == PageLook::panel) setMinimumWidth(qRound(workspace_.theme().text * 17));
 }
 
@@ -155,8 +155,7 @@ BlockNode* PageView::makeNode(const ui::Block& block, QWidget* parent) {
     node->setParent(widget);
     widget->setObjectName(toQt(block.id));
     widget->setProperty("tone", toQt(name_of(block.tone)));
-    if (look_ == PageLook::panel && qobject_cast<GridBox*>(parent) != nullptr)
-        widget->setProperty("kind", u"small"_s);
+    if (look_ == PageLook::panel && isFlow(parent)) widget->setProperty("kind", u"small"_s);
     if (fillsPage(*node)) {
         // Its own size hint would make the page scroll.
         widget->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
@@ -212,9 +211,12 @@ void PageView::arrange(BlockNode& node) {
     QList<QWidget*> widgets;
     for (const BlockNode* part : node.parts) widgets << part->widget;
     auto* box = qobject_cast<QBoxLayout*>(node.box->layout());
-    if (box == nullptr) static_cast<GridBox*>(node.box)->setItems(widgets);
-    while (const QLayoutItem* item = box != nullptr ? box->takeAt(0) : nullptr) delete item;
-    const bool is_row = node.block.kind == Kind::row;
+    QLayout* own = node.box->layout();
+    if (auto* tiles = qobject_cast<GridBox*>(node.box))
+        tiles->setItems(widgets);
+    else
+        while (const QLayoutItem* item = own->takeAt(0)) delete item;
+    const bool is_row = node.block.kind == Kind::row || node.block.kind == Kind::group;
     const int indent = look_ == PageLook::panel && !is_row ? grid : 0;
     bool is_filled = false;
     for (const BlockNode* part : node.parts) {
@@ -224,16 +226,13 @@ void PageView::arrange(BlockNode& node) {
         is_filled |= fills;
         if (auto* label = qobject_cast<QLabel*>(widget)) {
             // In a grid, a name and its control stay on one line.
-            const bool is_in_grid = qobject_cast<GridBox*>(node.box->parentWidget()) != nullptr;
-            label->setWordWrap(!is_row || (fills && !is_in_grid));
+            label->setWordWrap((!is_row || fills) && !isFlow(node.box->parentWidget()));
             if (indent > 0) label->setContentsMargins(indent, 0, indent, 0);
         }
-        if (part->block.kind == Kind::card && part->block.tone == ui::Tone::primary &&
-            pins_cards_) {
-            layout()->removeWidget(widget);
-            layout()->addWidget(widget);
-        } else if (box != nullptr) {
+        if (box != nullptr) {
             box->addWidget(widget, fills ? 1 : 0);
+        } else if (isFlow(node.box)) {
+            own->addWidget(widget);
         }
         widget->raise();  // screen readers follow the order of the children
         widget->show();

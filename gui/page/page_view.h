@@ -40,9 +40,8 @@ protected:
     /// Another file, branch, language or theme refreshes every page.
     void refreshOn(std::initializer_list<void (Workspace::*)()> changes);
     /// The height of ordinary letters, instead of the theme's.
-    void setLetters(int pixels);
+    void setLetters(int pixels, bool is_roomy);
     void showEvent(QShowEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
 
     Workspace& workspace_;
 
@@ -58,8 +57,7 @@ private:
     PageLook look_;
     QScrollArea* scroll_;
     BlockNode* root_;
-    int letters_ = 0;
-    bool pins_cards_ = false;
+    std::pair<int, bool> letters_;
     bool is_updating_ = false;
     bool has_new_parts_ = false;
 };

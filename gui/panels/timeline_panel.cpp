@@ -7,8 +7,8 @@
 #include "gui/widgets/style.h"
 #include "sim/picture/scene/cards.h"
 #include "sim/screen/playback/run_tracks.h"
+#include "sim/session/sandbox_run.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 
 #include <algorithm>
@@ -24,14 +24,15 @@ TimelinePanel::TimelinePanel(Workspace& workspace, Commands& commands, QWidget* 
       commands_(commands),
       canvas_(new Canvas(u"timeline"_s)) {
     setObjectName(u"transport"_s);
-    window()->installEventFilter(this);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->addWidget(canvas_);
     // A click must not take the keys from the stage.
     canvas_->setFocusPolicy(Qt::TabFocus);
     canvas_->setSource([this](sim::scene::Size size) { return picture(size); });
-    connect(canvas_, &Canvas::clicked, this, &TimelinePanel::press);
+    connect(canvas_, &Canvas::clicked, this, [this](const QString& entity, QPointF place) {
+        if (!entity.startsWith(u"fault-end:"_s)) press(entity, place);
+    });
     // The second click of a quick pair counts too, and so does one during which the mouse moved.
     connect(canvas_, &Canvas::doubleClicked, this, [this](const QString& entity) {
         if (entity.startsWith(u"button:"_s)) press(entity, {});
@@ -39,11 +40,14 @@ TimelinePanel::TimelinePanel(Workspace& workspace, Commands& commands, QWidget* 
     connect(canvas_, &Canvas::dropped, this, [this](const QString& entity, QPointF place) {
         if (entity.startsWith(u"button:"_s) && canvas_->placeOf(fromQt(entity)).contains(place))
             press(entity, place);
-        if (!workspace_.isOpen() || !axis_.drag(fromQt(entity), across(place))) return;
+        if (!entity.startsWith(u"fault-end:"_s)) return;
+        press(entity, place);
+        if (live_) return press(u"button:drop"_s, {});
         if (const auto moved = axis_.drop(state())) Q_EMIT faultEndMoved(*moved);
         canvas_->refresh();
     });
     connect(canvas_, &Canvas::dragCancelled, this, [this] {
+        if (live_) press(u"button:cancel"_s, {});
         axis_.cancel_drag();
         canvas_->refresh();
     });
@@ -53,7 +57,7 @@ TimelinePanel::TimelinePanel(Workspace& workspace, Commands& commands, QWidget* 
     for (const auto signal : {&Canvas::dragStarted, &Canvas::dragged})
         connect(canvas_, signal, this, [this](const QString& entity, QPointF place) {
             if (entity == u"time"_s || entity.startsWith(u"event:"_s)) press(u"time"_s, place);
-            if (axis_.drag(fromQt(entity), across(place))) canvas_->refresh();
+            if (entity.startsWith(u"fault-end:"_s)) press(entity, place);
         });
     connect(&workspace_, &Workspace::pictureChanged, canvas_, &Canvas::refresh);
     connect(&workspace_, &Workspace::playingChanged, canvas_, &Canvas::refresh);
@@ -94,15 +98,12 @@ double TimelinePanel::scale() const {
 
 void TimelinePanel::fitHeight() {
     canvas_->setFixedHeight(
-        qRound(sim::stage::transport_height(window()->width(), tracks_.size()) * scale()));
+        qRound(sim::stage::transport_height(width() / scale(), tracks_.size()) * scale()));
     canvas_->setRing(accentOf(workspace_.theme()));
     canvas_->refresh();
 }
 
-bool TimelinePanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) fitHeight();
-    return QWidget::eventFilter(watched, event);
-}
+void TimelinePanel::resizeEvent(QResizeEvent*) { fitHeight(); }
 
 void TimelinePanel::listBranches() {
     QMenu* menu = makePopup(this);
@@ -119,11 +120,14 @@ void TimelinePanel::listBranches() {
 }
 
 void TimelinePanel::press(const QString& entity, QPointF place) {
+    if (live_) return press_live_(fromQt(entity), across(place));
     if (!workspace_.isOpen()) return;
-    if (entity == u"button:play"_s || entity == u"button:undo"_s || entity == u"button:sandbox"_s)
+    if (QStringList{u"button:play"_s, u"button:undo"_s, u"button:redo"_s, u"button:sandbox"_s}
+            .contains(entity))
         return commands_.find(entity.section(u':', 1))->trigger();
     if (entity == u"button:branches"_s) return listBranches();
-    if (axis_.zoom(fromQt(entity))) return canvas_->refresh();
+    if (axis_.zoom(fromQt(entity)) || axis_.drag(fromQt(entity), across(place)))
+        return canvas_->refresh();
     // A mark takes only the clicks on its middle. Next to that, the user means the moment.
     constexpr double near = 4;
     std::string id = fromQt(entity);
@@ -149,22 +153,27 @@ sim::scene::TimelineState TimelinePanel::state() {
                                                              : sim::Future::hidden);
     now.tracks = tracks_;
     const auto document = workspace_.document();
-    now.may_move_ends = shows_all && !workspace_.actsElsewhere() && document != nullptr &&
-                        document->subject == nullptr;
+    now.may_move_ends = moves_own_ends_ || (shows_all && !workspace_.actsElsewhere() &&
+                                            document != nullptr && document->subject == nullptr);
     return axis_.adjusted(std::move(now));
 }
 
 sim::scene::DrawList TimelinePanel::picture(sim::scene::Size size) {
+    const auto drawn = [&](const sim::stage::Transport& transport) {
+        const sim::scene::Size own{size.width / scale(), size.height / scale()};
+        return sim::scene::scaled(sim::stage::draw(transport, workspace_.look(own)), scale());
+    };
+    if (live_) return drawn(live_());
     if (!workspace_.isOpen()) return {.size = size, .ground = workspace_.theme().panel};
     sim::stage::Transport transport = sim::transport_of(*workspace_.playback(), state());
     transport.can_undo = workspace_.canUndo();
     if (!acting_ && workspace_.branches().size() > 1)
         transport.more = {{"branches", fromQt(workspace_.say("Branches…"))}};
-    if (!in_lesson_ && isSandbox(workspace_.recording()))
+    if (!in_lesson_ && workspace_.canRedo())
+        transport.more.insert(transport.more.begin(), {"redo", fromQt(workspace_.say("Redo"))});
+    if (!in_lesson_ && sim::is_sandbox(workspace_.recording().scenario()))
         transport.more.push_back({"sandbox", fromQt(workspace_.say("Back to live"))});
-    return sim::scene::scaled(
-        sim::stage::draw(transport, workspace_.look({size.width / scale(), size.height / scale()})),
-        scale());
+    return drawn(transport);
 }
 
 }  // namespace brokerscope::gui

@@ -19,9 +19,19 @@ public:
     /// Two of its buttons run the commands `play` and `undo`.
     TimelinePanel(Workspace& workspace, Commands& commands, QWidget* parent = nullptr);
 
+    const sim::TimeAxis& axis() const { return axis_; }
     Canvas& canvas() { return *canvas_; }
+    /// From now on it is the bar of a run that goes on, and not that of the open one.
+    void showInstead(std::function<sim::stage::Transport()> transport,
+                     std::function<void(std::string_view entity, double across)> press) {
+        live_ = std::move(transport);
+        press_live_ = std::move(press);
+    }
     /// During a challenge, the future can be clicked.
-    void setActing(bool acting) { acting_ = acting; }
+    void setActing(bool acting, bool may_move_ends = false) {
+        acting_ = acting;
+        moves_own_ends_ = may_move_ends;
+    }
     /// Those of a partition (empty: the first), or none.
     void showTracks(std::optional<std::string> partition);
     /// A lesson shows only what has been played.
@@ -31,7 +41,7 @@ Q_SIGNALS:
     void faultEndMoved(const sim::MovedEnd& moved);
 
 protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void measureTracks();
@@ -46,6 +56,8 @@ private:
     Workspace& workspace_;
     Commands& commands_;
     Canvas* canvas_;
+    std::function<sim::stage::Transport()> live_;
+    std::function<void(std::string_view, double)> press_live_;
     std::optional<sim::RunMarks> marks_;
     RecordingPtr marked_;
     sim::TimeAxis axis_;
@@ -53,7 +65,7 @@ private:
     std::vector<sim::scene::Track> tracks_;
     JobId job_ = 0;
     bool in_lesson_ = false;
-    bool acting_ = false;
+    bool acting_ = false, moves_own_ends_ = false;
 };
 
 }  // namespace brokerscope::gui

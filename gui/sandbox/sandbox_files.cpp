@@ -29,48 +29,44 @@ std::string scenarioFileAt(const QString& path) {
 }
 
 QString SandboxPage::linkFragment() const {
-    const sandbox::Sandbox& model = screen_.sandbox();
+    const sandbox::Sandbox& model = controls_.sandbox();
     return u"#at=%1&live=%2&shows=%3&sandbox=%4"_s.arg(model.now().ns)
         .arg(model.live().ns)
-        .arg(toQt(screen_.shown()).replace(u' ', u'+'))
+        .arg(toQt(controls_.shown()).replace(u' ', u'+'))
         .arg(packed(sandbox::script_text(model.script())));
 }
 
 void SandboxPage::restore() {
     if (auto kept = sandbox::parse_saved(fromQt(workspace_.settings().text(kept_key))))
-        screen_.open(std::move(kept->script), kept->now, kept->live);
-    kept_ = sandbox::script_text(screen_.sandbox().script());
+        controls_.open(std::move(kept->script), kept->now, kept->live);
+    kept_ = sandbox::script_text(controls_.sandbox().script());
+    controls_.set_key(
+        fromQt(workspace_.settings().text(u"sandbox/key"_s, toQt(controls_.state().key))));
+    controls_.set_value(fromQt(workspace_.settings().text(u"sandbox/value"_s)));
 }
 
 void SandboxPage::open(sandbox::SavedSandbox saved) {
-    screen_.open(std::move(saved.script), saved.now, saved.live);
-    Q_EMIT changed();
-    refresh();
-}
-
-std::string SandboxPage::workReplacedBy(const sandbox::SavedSandbox& saved) const {
-    const sandbox::Script& own = screen_.sandbox().script();
-    return is_untouched(own) || script_text(own) == script_text(saved.script)
-               ? ""
-               : screen_.saved_text();
+    controls_.open(std::move(saved.script), saved.now, saved.live);
+    onChanged();
 }
 
 void SandboxPage::keep() {
     if (manual_) return;
     // A window in which only the clock has moved must not erase what another one has kept since.
-    const sandbox::Script& script = screen_.sandbox().script();
+    const sandbox::Script& script = controls_.sandbox().script();
     const auto stored = sandbox::parse_saved(fromQt(workspace_.settings().text(kept_key)));
     const std::string text = sandbox::script_text(script);
     if (text == kept_ && (!stored || sandbox::script_text(stored->script) != text)) return;
     kept_ = text;
-    workspace_.settings().setValue(kept_key, sandbox::is_untouched(script)
-                                                 ? QString()
-                                                 : toQt(sandbox::saved_text(screen_.sandbox())));
+    workspace_.settings().setValue(kept_key,
+                                   sandbox::is_untouched(script)
+                                       ? QString()
+                                       : toQt(sandbox::saved_text(controls_.sandbox().saved())));
 }
 
 bool SandboxPage::save(const QString& path) {
-    return workspace_.tellSaved(
-        path, saveFile(path, screen_.saved_text(), FileKind::scenario, workspace_.language()));
+    return workspace_.tellSaved(path, saveFile(path, saved_text(controls_.sandbox().saved()),
+                                               FileKind::scenario, workspace_.language()));
 }
 
 }  // namespace brokerscope::gui

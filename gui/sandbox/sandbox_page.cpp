@@ -2,11 +2,14 @@
 
 #include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
+#include "gui/page/block_widgets.h"
+#include "gui/panels/timeline_panel.h"
 #include "gui/widgets/prompts.h"
-#include "sim/screen/sandbox/screen/controls.h"
+#include "gui/widgets/style.h"
 
-#include <QKeyEvent>
+#include <QBoxLayout>
 #include <QPointer>
+#include <QScrollArea>
 
 #include <algorithm>
 
@@ -15,59 +18,27 @@ namespace brokerscope::gui {
 using namespace Qt::StringLiterals;
 namespace sandbox = sim::sandbox;
 
-namespace {
-
-/// The control that a key presses; empty: none.
-std::string_view controlOf(const QKeyEvent& event) {
-    const int key = event.key();
-    const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
-    if (modifiers == (Qt::ControlModifier | Qt::ShiftModifier))
-        return key == Qt::Key_Z ? "redo" : "";
-    if (modifiers == Qt::ControlModifier)
-        return key == Qt::Key_Z ? "undo" : key == Qt::Key_S ? "save" : "";
-    if (modifiers == Qt::ShiftModifier && key == Qt::Key_Left) return "rewind";
-    if ((modifiers & ~Qt::ShiftModifier) != Qt::NoModifier) return {};
-
-    switch (key) {
-        case Qt::Key_Space: return "play";
-        case Qt::Key_Left: return "back";
-        case Qt::Key_Right: return "forward";
-        case Qt::Key_Home: return "start";
-        case Qt::Key_End: return "live";
-        case Qt::Key_BracketLeft: return "slower";
-        case Qt::Key_BracketRight: return "faster";
-        case Qt::Key_T: return "real-time";
-        case Qt::Key_Escape: return "cancel";
-        default: return {};
-    }
-}
-
-}  // namespace
-
-SandboxPage::SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent)
-    : Canvas(u"sandbox"_s, parent), workspace_(workspace), manual_(manual_time) {
-    setSource([this](sim::scene::Size size) {
-        screen_.set_preferences({.reduces_motion = workspace_.reducedMotion(),
-                                 .is_presenting = workspace_.presenter(),
-                                 .follows_story = !manual_});
-        return screen_.frame(workspace_.theme(), workspace_.language(), size);
-    });
-    // Records come and go, so the keyboard reaches them through the scoreboard.
-    setWalks({"button:", "node:", "group:", "partition:"});
+SandboxPage::SandboxPage(Workspace& workspace, Commands& commands, bool manual_time,
+                         QWidget* parent)
+    : QWidget(parent),
+      workspace_(workspace),
+      stage_(new Canvas(u"sandbox"_s, this)),
+      manual_(manual_time) {
+    layOut(commands);
     const auto look = [this] {
-        setAccessibleName(workspace_.say("Sandbox"));
+        stage_->setAccessibleName(workspace_.say("Sandbox"));
+        bar_->canvas().setAccessibleName(workspace_.say("Timeline"));
         if (isVisible()) answer();
         refresh();
     };
-    for (const auto signal :
-         {&Workspace::languageChanged, &Workspace::themeChanged, &Workspace::presenterChanged})
+    for (const auto signal : {&Workspace::languageChanged, &Workspace::themeChanged})
         connect(&workspace_, signal, this, look);
     look();
     connectPointer();
     connect(&workspace_, &Workspace::progressed, this,
             [this](quint64 job, double, const QString& runs) {
                 if (job != job_) return;
-                screen_.show_search(runs.toULongLong());
+                controls_.show_search(runs.toULongLong());
                 refresh();
             });
     frames_.setInterval(16);
@@ -80,28 +51,100 @@ SandboxPage::SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent
     keeping_.setSingleShot(true);
     keeping_.setInterval(1000);
     connect(&keeping_, &QTimer::timeout, this, &SandboxPage::keep);
-    connect(this, &SandboxPage::changed, &keeping_, qOverload<>(&QTimer::start));
     if (!manual_) restore();
 }
 
+void SandboxPage::layOut(Commands& commands) {
+    stage_->setMinimumSize(240, 30 * grid);
+    stage_->setSource([this](sim::scene::Size size) {
+        controls_.set_preferences(
+            {.reduces_motion = workspace_.reducedMotion(), .follows_story = !manual_});
+        return controls_.picture({workspace_.theme(), workspace_.language(), size}, true);
+    });
+    // Records come and go, so the keyboard reaches them through the scoreboard.
+    stage_->setWalks({"button:", "node:", "group:", "partition:"});
+    setFocusProxy(stage_);
+    bar_ = new TimelinePanel(workspace_, commands, this);
+    bar_->showInstead([this] { return controls_.transport(workspace_.language()); },
+                      [this](std::string_view entity, double across) { press(entity, across); });
+    const auto page = [this](PageLook look, auto describe, const SimplePage::Perform& perform) {
+        return new SimplePage(
+            workspace_, this, look,
+            [this, describe] { return (controls_.*describe)(workspace_.language()); }, perform);
+    };
+    const auto use = [this](const ui::Action& action) { press(action.value); };
+    callout_ = page(PageLook::callout, &sandbox::Controls::callout, use);
+    buttons_ = page(PageLook::controls, &sandbox::Controls::page, use);
+    settings_ = page(PageLook::form, &sandbox::Controls::settings_page, [this](const auto& action) {
+        if (action.verb == ui::Verb::edit_text) return Q_EMIT textWanted();
+        controls_.edit_settings(action, workspace_.language());
+        onChanged();
+    });
+    for (PageView* strip : {callout_, buttons_}) strip->setHighAsItsPage();
+    // The stage must not move when a callout comes or goes.
+    callout_->setMinimumHeight(8 * grid);
+    connect(stage_, &Canvas::repainted, this, [this] {
+        const auto direction =
+            stage_->width() < 100 * grid ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight;
+        if (const QWidget* line = callout_->widgetOf(u"calloutLine"_s))
+            static_cast<QBoxLayout*>(line->layout())->setDirection(direction);
+    });
+    settings_->setMinimumWidth(55 * grid);
+    settings_->setObjectName(u"sandboxSettings"_s);
+    settings_->hide();
+    auto* main = new QWidget;
+    auto* rows = new QVBoxLayout(main);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(0);
+    rows->addWidget(stage_, 1);
+    for (QWidget* part : std::initializer_list<QWidget*>{callout_, bar_, buttons_})
+        rows->addWidget(part);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    row->addWidget(settings_, 2);
+    // In a low window it scrolls, so that more controls do not take the stage away.
+    row->addWidget(scrolled(main, this), 5);
+}
+
+void SandboxPage::refresh() {
+    stage_->refresh();
+    bar_->canvas().refresh();
+    for (PageView* strip : {callout_, buttons_}) strip->refresh();
+}
+
+void SandboxPage::onChanged() {
+    if (const auto earlier = controls_.take_replaced(); earlier && !manual_)
+        Q_EMIT replaced(saved_text(*earlier));
+    keeping_.start();
+    Q_EMIT changed();
+    // The callout depends on what the stage has had room for.
+    stage_->refresh();
+    stage_->list();
+    refresh();
+    settings_->refresh();
+}
+
+void SandboxPage::toggleSettings() {
+    settings_->setVisible(!showsSettings());
+    (showsSettings() ? settings_->widgetOf(u"settingFilter"_s) : stage_)->setFocus();
+}
+
 void SandboxPage::connectPointer() {
-    connect(this, &Canvas::clicked, this, &SandboxPage::pressAt);
-    connect(this, &Canvas::dropped, this, [this](const QString& entity, QPointF place) {
-        if (entity == u"time"_s || placeOf(fromQt(entity)).contains(place)) pressAt(entity, place);
+    connect(stage_, &Canvas::clicked, this, [this](const QString& one) { press(fromQt(one)); });
+    connect(stage_, &Canvas::dropped, this, [this](const QString& entity, QPointF place) {
+        if (stage_->placeOf(fromQt(entity)).contains(place)) press(fromQt(entity));
     });
-    // The second click of a quick pair counts too: a stepper is often pressed that way.
-    connect(this, &Canvas::doubleClicked, this, [this](const QString& entity) {
-        if (entity.endsWith(u":+"_s) || entity.endsWith(u":-"_s) || entity == u"button:rewind"_s ||
-            entity == u"button:speed"_s || entity == u"button:forward"_s ||
-            entity == u"button:back"_s || entity.startsWith(u"button:send:"_s))
-            press(fromQt(entity));
+    // The second click of a quick pair sends a record too.
+    connect(stage_, &Canvas::doubleClicked, this, [this](const QString& entity) {
+        if (entity.startsWith(u"button:send:"_s)) press(fromQt(entity));
     });
-    connect(this, &Canvas::menuWanted, this, [this](const QString& entity) {
-        if (entity.startsWith(u"button:"_s) || entity == u"time"_s) return;
-        if (screen_.status().is_aiming) press("button:cancel");
+    connect(stage_, &Canvas::menuWanted, this, [this](const QString& entity) {
+        if (entity.startsWith(u"button:"_s)) return;
+        if (controls_.status().is_aiming) press("button:cancel");
         press("button:other");
         press(fromQt(entity));
-        if (screen_.status().is_aiming) press("button:cancel");
+        if (controls_.status().is_aiming) press("button:cancel");
     });
 }
 
@@ -113,41 +156,36 @@ void SandboxPage::setManualTime(bool manual) {
 void SandboxPage::showEvent(QShowEvent* event) {
     clock_.start();
     if (!manual_) frames_.start();
-    Canvas::showEvent(event);
+    QWidget::showEvent(event);
 }
 
 void SandboxPage::hideEvent(QHideEvent* event) {
     frames_.stop();
     // The worker is needed for whatever is opened next.
     if (job_ != 0) press("button:dismiss");
-    Canvas::hideEvent(event);
+    QWidget::hideEvent(event);
 }
 
 void SandboxPage::advance(double seconds) {
-    if (screen_.advance(seconds)) refresh();
+    if (controls_.advance(seconds)) refresh();
     answer();
 }
 
 void SandboxPage::seek(core::Instant time) {
-    screen_.seek(time);
-    while (screen_.sandbox().is_catching_up()) screen_.advance(0);
+    controls_.seek(time);
+    while (controls_.sandbox().is_catching_up()) controls_.advance(0);
     refresh();
 }
 
-void SandboxPage::pressAt(const QString& entity, QPointF place) {
-    const std::string id = fromQt(entity);
-    const QRectF bounds = placeOf(id);
-    press(id, bounds.isEmpty() ? 0 : (place.x() - bounds.x()) / bounds.width());
-}
-
 void SandboxPage::press(std::string_view entity, double across) {
-    const auto setter = [this](void (sandbox::Screen::*set)(std::string)) {
-        return [this, set](const QString& text) {
-            (screen_.*set)(fromQt(text));
+    const auto setter = [this](void (sandbox::Controls::*set)(std::string), const QString& name) {
+        return [this, set, name](const QString& text) {
+            (controls_.*set)(fromQt(text));
+            if (!manual_) workspace_.settings().setValue(name, text);
             refresh();
         };
     };
-    switch (screen_.press(entity, across)) {
+    switch (controls_.press(entity, across)) {
         case sandbox::Request::save:
             askWhereToSave(this, workspace_.say("Save the sandbox"), u"sandbox.yaml"_s, u"yaml"_s,
                            [this](const QString& path) { save(path); });
@@ -155,62 +193,39 @@ void SandboxPage::press(std::string_view entity, double across) {
         case sandbox::Request::ask_for_key:
             askForText(workspace_, this, workspace_.say("Record key"),
                        workspace_.say("Key of the records that you send (empty for none):"),
-                       toQt(screen_.state().key), setter(&sandbox::Screen::set_key));
+                       toQt(controls_.state().key),
+                       setter(&sandbox::Controls::set_key, u"sandbox/key"_s));
             break;
         case sandbox::Request::ask_for_value:
             askForText(workspace_, this, workspace_.say("Record value"),
                        workspace_.say("Value of the records that you send (empty for a number):"),
-                       toQt(screen_.state().value), setter(&sandbox::Screen::set_value));
+                       toQt(controls_.state().value),
+                       setter(&sandbox::Controls::set_value, u"sandbox/value"_s));
             break;
         case sandbox::Request::search: search(); break;
         case sandbox::Request::learn: return Q_EMIT lessonWanted();
         case sandbox::Request::stop_work: workspace_.engine().cancel(std::exchange(job_, 0)); break;
-        case sandbox::Request::list_problems:
-            Q_EMIT problemsWanted(screen_.focus().value_or(sandbox::Focus{}));
+        case sandbox::Request::explain:
+            Q_EMIT explanationWanted(controls_.focus().value_or(sandbox::Focus{}));
             break;
         case sandbox::Request::choose:
-            showMenu(placeOf(entity).isEmpty() ? menu_place_ : placeOf(entity).center());
+            if (const auto* shown = std::get_if<sandbox::ShownNode>(&controls_.state().subject))
+                showMenu(stage_->placeOf("node:" + shown->node).center());
             break;
         case sandbox::Request::none: break;
     }
+    if (controls_.status().waits_on_stage)
+        findChild<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly)->ensureVisible(0, 0);
     answer();
     // A script expects to see what its click did, without letting time pass.
-    if (manual_) screen_.come_to_rest();
-    Q_EMIT changed();
-    refresh();
-}
-
-void SandboxPage::editSettings(const ui::Action& action) {
-    screen_.edit_settings(action, workspace_.language());
-    Q_EMIT changed();
-    refresh();
-}
-
-bool SandboxPage::event(QEvent* event) {
-    if (event->type() == QEvent::ShortcutOverride) {
-        const auto& key = *static_cast<QKeyEvent*>(event);
-        // Without a choice, a zoom or a callout to cancel, Escape leaves full screen.
-        const bool is_idle = !screen_.status().can_cancel;
-        if (!controlOf(key).empty() && (key.key() != Qt::Key_Escape || !is_idle)) {
-            event->accept();
-            return true;
-        }
-    }
-    return Canvas::event(event);
-}
-
-void SandboxPage::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Slash) return Q_EMIT searchWanted();
-    const std::string_view control = controlOf(*event);
-    if (control.empty()) return Canvas::keyPressEvent(event);
-
-    press("button:" + std::string(control));
+    if (manual_) controls_.come_to_rest();
+    onChanged();
 }
 
 void SandboxPage::search() {
     workspace_.engine().cancel(job_);
     job_ = workspace_.engine().post(
-        [setup = screen_.sandbox().deployment().setup()](const JobControl& control) {
+        [setup = controls_.sandbox().deployment().setup()](const JobControl& control) {
             return sandbox::break_it(setup, [&](std::uint64_t done, std::uint64_t total) {
                 control.report(static_cast<double>(done) / static_cast<double>(total),
                                QString::number(done));
@@ -220,14 +235,13 @@ void SandboxPage::search() {
         [page = QPointer(this)](sandbox::BreakResult result) {
             if (page.isNull()) return;
             page->job_ = 0;
-            page->screen_.end_search(std::move(result));
-            Q_EMIT page->changed();
-            page->refresh();
+            page->controls_.end_search(std::move(result));
+            page->onChanged();
         });
 }
 
 void SandboxPage::answer() {
-    const auto inquiry = screen_.take_inquiry(workspace_.language());
+    const auto inquiry = controls_.take_inquiry(workspace_.language());
     if (!inquiry) return;
     workspace_.engine().cancel(job_);
     job_ = workspace_.engine().post(
@@ -237,18 +251,17 @@ void SandboxPage::answer() {
         [page = QPointer(this), inquiry = *inquiry](sim::Diagnosis found) {
             if (page.isNull()) return;
             page->job_ = 0;
-            page->screen_.show_answer(inquiry, std::move(found));
+            page->controls_.show_answer(inquiry, std::move(found));
             page->refresh();
         });
 }
 
 void SandboxPage::showMenu(QPointF place) {
-    menu_place_ = place;
     QMenu* menu = makePopup(this);
-    for (const sandbox::Menu::Entry& entry : screen_.menu(workspace_.language()).entries)
+    for (const sandbox::Menu::Entry& entry : controls_.menu(workspace_.language()).entries)
         menu->addAction(literalMenuText(toQt(entry.text)), this,
                         [this, entity = entry.entity] { press(entity); });
-    menu->popup(mapToGlobal(place.toPoint()));
+    menu->popup(stage_->mapToGlobal(place.toPoint()));
 }
 
 }  // namespace brokerscope::gui

@@ -16,7 +16,7 @@ foreach(library sim_pages sim_audit sim_explain sim_search_fault_search
         sim_lessons_model sim_lessons_play sim_screen_playback sim_screen_problems
         sim_screen_document sim_screen_search sim_screen_viewer sim_screen_page sim_screen_inspector sim_screen_files sim_screen_results
         sim_screen_course sim_screen_lesson sim_screen_audit sim_scenario_config_files sim_audit_units
-        sim_screen_sandbox_model sim_screen_sandbox_screen sim_picture_export sim_tell_report sim_picture_scene
+        sim_screen_sandbox_model sim_screen_sandbox_controls sim_picture_export sim_tell_report sim_picture_scene
         core_authorizer sim_judge_guarantee sim_judge_verdict)
     target_compile_options(${library} PRIVATE -Oz)
 endforeach()

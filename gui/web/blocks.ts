@@ -148,6 +148,7 @@ export class BlockView {
       if (kind === 'tile') this.showParts(element, block)
       else setText(element, text)
       if (kind === 'fold') element.ariaExpanded = String(isOn)
+      if (kind === 'button') element.ariaPressed = isOn ? 'true' : null
       if (kind === 'tile') element.ariaCurrent = isOn ? 'true' : null
       element.ariaLabel = label
       element.title = label ?? ''

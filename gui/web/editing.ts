@@ -24,8 +24,8 @@ export class EditPanel {
   /** Of the run on the stage, and in the editor. */
   private text = ''
   private typed = ''
-  /** The latest text that was sent to be run. */
-  private sent = ''
+  /** The texts that were sent to be run. While the engine is busy, several can be on their way. */
+  private readonly sent = new Set<string>()
   private title = ''
 
   constructor(private readonly app: App, private readonly onChanged: () => void) {
@@ -51,7 +51,7 @@ export class EditPanel {
 
   /** Whether the user has typed this text. */
   hasTyped(text: string): boolean {
-    return text === this.sent
+    return this.sent.has(text)
   }
 
   /**
@@ -64,7 +64,8 @@ export class EditPanel {
     // Its actions or its variant may have changed.
     if (text === this.text) return this.check()
     const keepsTyping = this.hasDraft && this.hasTyped(text)
-    this.sent = ''
+    if (keepsTyping) this.sent.delete(text)
+    else this.sent.clear()
     if (keepsTyping) storeDraft(this.text, this.text)
     this.text = text
     if (keepsTyping) return this.noteTyping(this.typed)
@@ -129,7 +130,7 @@ export class EditPanel {
 
   private rerun(): void {
     if (!this.element.isConnected) return
-    this.sent = this.typed
+    this.sent.add(this.typed)
     this.ask('edit').then(this.onChanged).catch(this.app.report)
   }
 

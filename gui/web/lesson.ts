@@ -25,6 +25,8 @@ export class LessonPage implements Page {
   private readonly panel = new BlockView('panel', action => void this.app.command(action))
   private lesson?: Lesson
   private canStore = true
+  /** The one that was last scrolled into view. */
+  private verdict?: string | null
 
   constructor(private readonly app: App) {
     this.stage = new Stage(app)
@@ -62,7 +64,7 @@ export class LessonPage implements Page {
 
   private askForId(place: Place): void {
     const label = say('Your student ID, which selects your variant of each lab')
-    askForText(label, '', student => void describeStudent(this.app, { student })
+    askForText(label, '', student => void describeStudent(this.app, { student: student.normalize('NFKC') })
       .then(() => this.app.go(place)).catch(this.app.report))
   }
 
@@ -88,6 +90,10 @@ export class LessonPage implements Page {
       student === undefined ? editButton(this.app) : h('span', 'quiet', student || say('No student ID')))
     this.panel.show(lesson.page)
     this.find('[data-id=lessonText]')?.setAttribute('aria-live', 'polite')
+    if (isNewStep) this.element.scrollTop = 0
+    const verdict = this.find('[data-id=lessonChallenge]:has(.good, .mistake), .is-answer.good')
+    if (verdict?.textContent !== this.verdict) verdict?.scrollIntoView({ block: 'nearest' })
+    this.verdict = verdict?.textContent
     // On a phone, the keyboard would cover the picture that the question is about.
     if (isNewStep && matchMedia('(pointer: fine)').matches) this.find('.is-number')?.focus({ preventScroll: true })
   }

@@ -44,7 +44,21 @@ async function startAfresh(app: App): Promise<void> {
   location.reload()
 }
 
-export const coursePage = (app: App): Promise<Page> => listPage(app, 'course', action => {
+/** A site has the manual only if its publisher has put it there. */
+async function offerManual({ element }: Page): Promise<void> {
+  const response = await fetch('manual/', { method: 'HEAD' }).catch(() => undefined)
+  if (response?.ok) element.append(h('p', 'manual', h('a', { className: 'button', href: 'manual/' }, say('The manual, with its exercises'))))
+}
+
+export async function coursePage(app: App): Promise<Page> {
+  const page = await lessonList(app)
+  void offerManual(page)
+  return page
+}
+
+const lessonList = (app: App): Promise<Page> => listPage(app, 'course', action => {
+  // IDs that look alike must select the same labs.
+  if (action.do === 'set-student') action.value = String(action.value).normalize('NFKC')
   if (action.do === 'save-answers') handIn(app).catch(app.report)
   else if (action.do === 'start-afresh') {
     showDialog(say('Start as another student'), entry(say('Save these answers, and start afresh'),

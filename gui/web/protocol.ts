@@ -9,6 +9,11 @@ export interface Place {
   isChanged?: boolean
   /** The finding whose problem a document opens on. */
   check?: string
+  /** The record that it is asked about. */
+  about?: string
+  /** Of the records that the user sends in a sandbox. */
+  key?: string
+  value?: string
   scenario?: string
   lesson?: string
   text?: string
@@ -75,8 +80,8 @@ export interface Row { cells: Cell[], action?: Request, tip?: string, parts?: Ro
 
 /** A part of a page, as in sim/screen/page/page.h. What is empty or false is omitted. */
 export interface Block {
-  kind: 'column' | 'row' | 'list' | 'grid' | 'tiles' | 'card' | 'tile' | 'text' | 'button' | 'fold' | 'entry'
-    | 'answer' | 'choice' | 'progress' | 'field' | 'setting' | 'filter' | 'number' | 'editor' | 'toggle' | 'report' | 'table' | 'article'
+  kind: 'column' | 'row' | 'list' | 'grid' | 'group' | 'tiles' | 'card' | 'tile' | 'text' | 'button' | 'fold'
+    | 'entry' | 'answer' | 'choice' | 'progress' | 'field' | 'setting' | 'filter' | 'number' | 'editor' | 'toggle' | 'report' | 'table' | 'article'
   id?: string
   text?: string
   tone?: string
@@ -125,7 +130,10 @@ export interface Run {
 
 /** `lesson`, `run`, `problems`, `place` and `answers` come only when they have changed. */
 export interface State {
-  isAiming?: boolean
+  /** The sandbox's next press is on the stage. */
+  waitsOnStage?: boolean
+  callout?: Block
+  controls?: Block
   playback?: Playback
   lesson?: Lesson
   run?: Run
@@ -153,9 +161,13 @@ export interface Reply {
   ask?: { label: string, text: string }
   menu?: { entity: string, actions: Action[] }
   targets?: { entity: string, name: string, state: string }[]
+  /** Why a press did nothing. The top of the stage says so too. */
+  refusal?: string
   choose?: { title: string, entries: { text: string, detail?: string, request: Request }[] }
   go?: Place
   share?: Place
+  /** A sandbox that the command has put aside. */
+  replaced?: Place
   /** The answer file, if the command has changed it. */
   answers?: string
   /** For the document that `go` opens: show its editor. */

@@ -17,6 +17,10 @@ import { Stage } from './stage.js'
 export class RunPage implements Page {
   readonly element: HTMLElement
   readonly stage: Stage
+  /** On a phone, the cause that was asked for is below the stage. */
+  revealsCause = false
+  /** On a phone, the stage is above what was clicked. */
+  private revealsStage = false
   private readonly bar = h('div', 'bar')
   private readonly problems = new BlockView('problems', request => this.ask(request))
   private readonly editor: EditPanel
@@ -48,6 +52,14 @@ export class RunPage implements Page {
       if (run) this.show(run)
       if (tab !== undefined) this.showTab(tab, tabPage)
       if (problems) this.problems.show(problems)
+      // Only now has the bar above the stage its new height.
+      if (run && this.revealsStage) this.stage.element.scrollIntoView({ block: 'start' })
+      this.revealsStage &&= !run
+      const cause = this.revealsCause && this.problems.element.querySelector('[data-id=cause]')
+      if (!cause) return
+      cause.scrollIntoView({ block: 'nearest' })
+      this.results.focus({ preventScroll: true })
+      this.revealsCause = false
     }
   }
 
@@ -142,7 +154,7 @@ export class RunPage implements Page {
     if (request.do === 'explain') return void this.explain(String(request.value ?? ''))
     if (request.do === 'open-search') return this.search.open()
     void this.app.command(request)
-    // On a phone, the stage is above what was clicked.
-    if (request.do === 'seek') this.stage.element.scrollIntoView({ block: 'nearest' })
+    this.revealsStage = ['go-to-step', 'apply-fix', 'compare-fix', 'play-from-start'].includes(request.do)
+    if (request.do === 'seek') this.stage.element.scrollIntoView({ block: 'start' })
   }
 }

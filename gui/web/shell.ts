@@ -54,6 +54,7 @@ export class Shell implements App {
     })
     addEventListener('keydown', event => { if (this.takeKey(event)) event.preventDefault() })
     addEventListener('click', event => this.leaveEditor(event))
+    addEventListener('click', event => this.returnKeys(event))
     addEventListener('click', event => this.ignoreStrayClick(event), { capture: true })
     acceptDrops(files => void this.openFiles(files).catch(this.report))
   }
@@ -96,13 +97,15 @@ export class Shell implements App {
     const place = await this.remote.call<Place>({ do: 'place' })
     const fragment = await fragmentOf(place)
     const keepsEarlier = lacksComments(place, this.kept)
+    // Back leads from a minimized run to the user's document.
+    const isStep = keepsEarlier || (place.subject && !this.fragment.includes('subject='))
     if (place.isChanged || place.subject) {
       storeDocument(place, title, keepsEarlier ? undefined : this.kept)
       this.kept = place
     }
     if (page !== this.page || this.fragment !== location.hash) return
     this.place = place
-    history[keepsEarlier ? 'pushState' : 'replaceState'](null, '', this.fragment = fragment)
+    history[isStep ? 'pushState' : 'replaceState'](null, '', this.fragment = fragment)
   }
 
   /** Shows the link to a place, and copies it. */
@@ -139,13 +142,9 @@ export class Shell implements App {
     const place = await this.remote.call<Place>({ do: 'place' }).catch(() => undefined)
     if (!place || !this.page.stage) return
     const before = this.place
-    const isChange = Boolean(before?.sandbox) && place.sandbox !== before?.sandbox
+    const isChange = Boolean(before?.sandbox) && (['sandbox', 'key', 'value'] as const).some(name => place[name] !== before?.[name])
     this.place = place
     if (!place.sandbox) return
-    // An action after a rewind replaces the later ones, and Undo does not outlast a reload.
-    if (isChange && before && Number(before.at) < Number(before.live) && Number(place.live) < Number(before.live)) {
-      storeDocument({ ...before, at: before.live }, say('The sandbox before a rewind'))
-    }
     // A reload must keep a change to a link's sandbox. That becomes the user's own only if they
     // have none. Otherwise the address and the library hold it.
     if (isChange && this.fragment !== '#sandbox' && this.fragment === location.hash) {
@@ -208,7 +207,7 @@ export class Shell implements App {
   private showPlace(place: Place): void {
     this.place = place
     document.title = 'Brokerscope'
-    if (look.isSlide) this.show(slidePage(this, place), 'course')
+    if (look.isSlide) this.show(slidePage(this), 'course')
     else if (place.sandbox) this.show(sandboxPage(this), 'sandbox')
     else if (place.lesson) this.show(new LessonPage(this), 'course')
     else this.show(new RunPage(this), place.text?.startsWith('scenario: sandbox\n') ? 'sandbox' : 'library')
@@ -243,6 +242,7 @@ export class Shell implements App {
   async serve(reply: Reply): Promise<void> {
     const { download, ask, menu, targets, choose, go, opens, tell, share, answers } = reply
     if (answers) store(answersKey, answers)
+    if (reply.replaced) storeDocument(reply.replaced, say('An earlier sandbox'))
     if (share) await this.share(share)
     if (download) saveFile(download.name, download.bytes ?? download.text ?? '')
     if (ask) askForText(ask.label, ask.text, text => void this.command({ do: 'enter', text }))
@@ -250,7 +250,9 @@ export class Shell implements App {
     if (targets) showTargets(this, targets)
     if (choose) showChoices(this, choose)
     if (go) await this.go(go)
+    if (go?.check && this.page instanceof RunPage) this.page.revealsCause = true
     if (opens && this.page instanceof RunPage) this.page.toggleEditor()
+    if (reply.refusal && this.page && this.page.element.scrollTop > 0) notify(reply.refusal)
     if (tell) showDialog(tell.title, h('p', '', tell.text))
   }
 
@@ -313,6 +315,12 @@ export class Shell implements App {
     if (!(this.page instanceof RunPage) || !this.page.isEditing) return
     event.preventDefault()
     void this.page.keep().then(() => { location.hash = link.hash })
+  }
+
+  /** After a click on a button next to the stage, Space must play or stop, and not press it again. */
+  private returnKeys({ detail }: MouseEvent): void {
+    const isOnButton = document.activeElement?.matches('main button')
+    if (detail > 0 && isOnButton && this.page?.stage) this.page.element.focus({ preventScroll: true })
   }
 
   /** The second click of a pair must not press a button that has taken the place of the first. */

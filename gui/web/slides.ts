@@ -17,7 +17,7 @@ const framesMax = 200
 /** The color of a GIF's pixel that stays as it was, which keeps the file small. */
 const unchanged = 255
 
-export function slidePage(app: App, place: Place): Page {
+export function slidePage(app: App): Page {
   const stage = new Stage(app)
   const onKey = (event: KeyboardEvent) => {
     // With the focus in here, a presentation remote would not reach the deck. reveal.js takes these.
@@ -25,7 +25,7 @@ export function slidePage(app: App, place: Place): Page {
     if (method) parent.postMessage(JSON.stringify({ method }), '*')
     return Boolean(method) || stage.onKey(event)
   }
-  return { element: h('main', 'slide', stage.element, !place.sandbox && stage.transport), stage, onKey }
+  return { element: h('main', 'slide', stage.element, stage.transport), stage, onKey }
 }
 
 /** The most frequent colors stay exact. A quantizer would blend them, and moving records would leave stains. */

@@ -29,12 +29,10 @@ export class Stage {
   private readonly bar: Surface
   /** Its size is the space that the page offers. The canvas can be taller. */
   private readonly space = h('div', 'space')
-  private readonly announcement = h('p', { className: 'unseen', role: 'status' })
   /** The timeline draws the clock, but a screen reader cannot see it there. */
   private readonly clock = h('b', 'unseen')
   private readonly event = h('span')
   readonly element: HTMLElement
-  /** For a run or a lesson. The sandbox has the same bar inside its picture. */
   readonly transport: HTMLElement
   /** The beginnings of the IDs that the keyboard reaches. */
   reaches = ['button:', 'node:', 'partition:']
@@ -51,16 +49,15 @@ export class Stage {
   constructor(private readonly app: App) {
     this.picture = new Surface(app)
     this.bar = new Surface(app)
-    this.element = h('div', 'stage',
-                     this.space, this.picture.canvas, this.picture.buttons.element, this.announcement)
+    this.element = h('div', 'stage', this.space, this.picture.canvas, this.picture.buttons.element)
     this.transport = h('div', 'transport',
                        h('p', 'event', this.clock, this.event),
                        h('div', 'timeline', this.bar.canvas, this.bar.buttons.element))
   }
 
-  /** Whether it has used the key. */
+  /** Whether it has used the key. The sandbox, which has no clock here, lists no targets. */
   onKey(event: KeyboardEvent): boolean {
-    if (event.key === 'a' && !event.ctrlKey && !event.metaKey && this.transport.isConnected) {
+    if (event.key === 'a' && !event.ctrlKey && !event.metaKey && this.clock.textContent) {
       void this.app.command({ do: 'targets' })
       return true
     }
@@ -127,7 +124,5 @@ export class Stage {
   private show(frame: Frame): void {
     this.picture.show(frame.panes, this.reaches)
     if (frame.timeline.length > 0) this.bar.show(frame.timeline, ['button:'])
-    const callout = this.picture.targets.find(({ id }) => id === 'mark:callout')
-    setText(this.announcement, callout?.label ?? '')
   }
 }

@@ -128,7 +128,7 @@ lesson:
         en: "Your turn. An order fails unless the broker acknowledges it within 3 s. Crash one machine so that an order fails despite the queue."
         zh: 轮到你了。Broker 在 3 秒内没有确认，下单就算失败。让一台机器宕机，使下单在有队列时也失败。
       in: calm-queue
-      goal: {acked: "<= 4"}
+      goal: {alarms: ">= 1"}
       acts: {allow: [crash], on: [broker-1, billing], at.most: 1}
       hints:
         - {en: "Which machine does the shop still talk to?", zh: 商店现在还要和哪台机器通信？}

@@ -102,7 +102,7 @@ lesson:
         - {en: "When is an order committed, but not yet charged?", zh: 什么时候订单已经提交，却还没有扣款？}
         - {en: "Crash billing while the line charge(order) is marked.", zh: 在 charge(order) 这一行高亮时，让 billing 宕机。}
       solution:
-        - {after: {record.taken: {record: shop/3}, by: 500ms}, do: {crash: billing}, for: 2s}
+        - {after: {record.taken: {record: shop/3}, by: 100ms}, do: {crash: billing}, for: 10s}
       debrief:
         en: "The order was committed but never charged. Commit first, work second gives [[at-most-once|at-most-once]] delivery."
         zh: 订单已提交，却从未扣款。先提交后处理，得到的是“[[at-most-once]]”。
@@ -121,8 +121,8 @@ lesson:
       pace: express
       look: [dup-effect, lost-effect]
       ask:
-        en: "Billing charges first again, but inserts the order's ID into a table in the same transaction. It crashes as before. Who pays twice?"
-        zh: billing 仍是先扣款，但在同一个事务里把订单号插入表中。同样宕机一次，谁被扣两次？
+        en: "Billing commits last again, but inserts the order's ID into a table in the charge's transaction. It crashes as before. Who pays twice?"
+        zh: billing 仍是最后提交，但在扣款的同一个事务里把订单号插入表中。同样宕机一次，谁被扣两次？
       answers:
         - text: {en: "The customer of order 3", zh: 订单 3 的顾客}
           right: {dup-effect: {charge: 1}}

@@ -108,9 +108,9 @@ lesson:
       reveal:
         en: "Yes. The leader waited for its followers and never responded, so the shop retried with the new leader."
         zh: 会。Leader 在等 Follower，一直没有响应，于是商店向新 Leader 重试。
-    - compare: [alone, min-two]
+    - compare: [min-two, alone]
       pace: express
-      until: {batch.failed: {node: shop}}
+      until: {record.processed: {}, nth: 5}
       look: [acked]
       ask:
         en: "Both followers are shut down, so only the leader is in sync. With acks=all and default settings, does it take orders?"
@@ -121,8 +121,8 @@ lesson:
         - text: {en: "No, it waits for all three replicas", zh: 不接收，要等三个副本}
           why: {en: "“All” means all in-sync replicas, even if that is one.", zh: all 指的是全部同步副本，哪怕只剩一个。}
       reveal:
-        en: "Yes, so one broken disk would lose them. On the right, [[min-isr]] is 2 instead of 1, and the leader rejects them."
-        zh: 接收，坏一块盘就会丢。右边把 [[min-isr|min.insync.replicas]] 从 1 改为 2，才会拒绝。
+        en: "Yes, so one broken disk would lose them. On the left, [[min-isr]] is 2 instead of 1, and the leader rejects them."
+        zh: 接收，坏一块盘就会丢。左边把 [[min-isr|min.insync.replicas]] 从 1 改为 2，才会拒绝。
     - try:
         en: "Now acks=all and min.insync.replicas=2, and the shop gives up after 30 s. Crash as few brokers as it takes to make an order fail."
         zh: 现在 acks=all，min.insync.replicas=2。让尽量少的 Broker 宕机，使下单失败。

@@ -38,7 +38,8 @@ public:
     std::expected<Explanation, std::string> answer() && {
         if (auto told = question_.record.empty() ? tell_run() : tell_record(); !told)
             return std::unexpected(std::move(told.error()));
-        made_.fix = words_.paragraph({made_.answer.advice, made_.answer.caveats});
+        made_.fix =
+            words_.paragraph({made_.answer.advice, made_.answer.cost, made_.answer.caveats});
         std::vector<std::string> parts{made_.answer.headline};
         if (!made_.cause.empty())
             parts.insert(parts.end(), {words_.say(title::cause), made_.cause});
@@ -103,6 +104,13 @@ private:
         return {};
     }
 
+    /// With its first case as the example.
+    std::string sentence_about(const cause::Harm& harm, const cause::Outcome& outcome) const {
+        const std::vector<CheckRow::Seen> cases = cases_of(harm, outcome);
+        return words_.sentence(
+            harm_text(harm, outcome, cases.empty() ? CheckRow::Seen{} : cases.front(), words_));
+    }
+
     void tell_problem(const Problem& problem, const cause::Rerun& original) {
         const cause::Harm& harm = problem.behind;
         const Analysis found =
@@ -112,8 +120,7 @@ private:
         made_.topic = harm.topic;
         if (problem.asked.name != harm.name && (!harm.fails_run || !question_.check.empty()))
             made_.answer.headline =
-                words_.sentence(harm_text(problem.asked, original.outcome, {}, words_)) +
-                words_.say.space();
+                sentence_about(problem.asked, original.outcome) + words_.say.space();
         made_.answer.headline +=
             words_.sentence(harm_text(harm, original.outcome, found.example.seen, words_));
         const std::string topic = run_.text(found.example.partition.topic);
@@ -179,9 +186,7 @@ private:
         std::vector<cause::Harm> told;
         if (problem != nullptr) told = {problem->asked, problem->behind};
         for (const cause::Harm& harm : harms) {
-            const std::vector<CheckRow::Seen> cases = cases_of(harm, outcome);
-            const std::string text = words_.sentence(
-                harm_text(harm, outcome, cases.empty() ? CheckRow::Seen{} : cases.front(), words_));
+            const std::string text = sentence_about(harm, outcome);
             made_.groups.push_back(
                 {.check = harm.name,
                  .who = harm.who,

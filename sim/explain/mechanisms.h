@@ -27,6 +27,8 @@ struct Mechanism {
     Translatable sentence;
     /// It can cause a wait or a timeout, but by itself no loss, duplicate or reordering.
     bool is_delay = false;
+    /// In place of `sentence`, if a crash of the client `{crashed}` has led to it.
+    Translatable after_crash = {};
 };
 inline constexpr bool only_delays = true;
 
@@ -114,6 +116,8 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"send-blocked", {"record.refused", "error", "REQUEST_TIMED_OUT"},
      {Scope::producer, "max.block.ms"},
      msg("send() waited too long for metadata or buffer space ({setting})")},
+    {"queue-full", {"record.refused", "error", "QUEUE_FULL"}, {Scope::producer, "buffer.memory"},
+     msg("{node} sent faster than its buffer was emptied ({setting})")},
     {"request-timeout", {}, {Scope::producer, "request.timeout.ms"},
      msg("A request of {who} timed out ({setting})")},
     {"connect-timeout", {"connection.closed", "reason", "timed-out"}, {},
@@ -214,7 +218,9 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"backlog", {}, {},
      msg("{node} was busy with {backlog}"), only_delays},
     {"processing-failed", {}, {},
-     msg("{node} failed to process offset {offset} of {partition}")},
+     msg("{node} failed to process {record}")},
+    {"dead-lettered", {}, {},
+     msg("{node} gave up on {record}, and moved it to a dead-letter topic")},
     {"follower-fetch", {}, {Scope::consumer, "client.rack"},
      msg("{node} fetched from the follower broker-{replica} ({setting})"), only_delays},
 
@@ -224,7 +230,8 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"commit-rejected", {"commit.rejected"}, {},
      msg("A commit of {who} was rejected with {error}")},
     {"not-committed", {}, {},
-     msg("The record's offset was not committed, so {node} resumed at offset {to}")},
+     msg("The record's offset was not committed, so {node} resumed at offset {to}"), false,
+     msg("{crashed} crashed before committing its offset, so the record was reread")},
     {"commit-went-back", {}, {},
      msg("A commit that arrived later moved the group back to offset {offset}")},
     {"offsets-reset", {}, {},
@@ -246,14 +253,19 @@ inline constexpr auto mechanisms = std::to_array<Mechanism>({
     {"seek", {}, {},
      msg("{node} set its position to offset {to}")},
     {"committed-early", {}, {},
-     msg("{who} committed offset {offset} although the record was not processed")},
+     msg("{who} committed offset {offset} although the record was not processed"), false,
+     msg("{crashed} committed the record's offset, and crashed before finishing it")},
+    {"commits-first", {}, {},
+     msg("{who} commits first, so a crash before processing skips records")},
+    {"skipped-by-reset", {}, {},
+     msg("An offset reset moved the group past the record, to offset {offset}")},
     {"committed-by-other", {}, {},
      msg("Offset {offset} was committed for the group although it had not polled the record")},
     {"retention-time", {"log.start.advanced", "reason", "retention.ms"},
      {Scope::topic, "retention.ms"},
      msg("Retention deleted the segment, going by its timestamps ({setting})")},
     {"old-timestamp", {}, {},
-     msg("The record had been in the log for only {span}")},
+     msg("The record's timestamp was old, although it had been in the log for only {span}")},
     {"retention-size", {"log.start.advanced", "reason", "retention.bytes"},
      {Scope::topic, "retention.bytes"},
      msg("Retention deleted the segment, because the log was too large ({setting})")},

@@ -27,7 +27,8 @@ struct PlainAnswer {
     std::string impact = {};       ///< if the headline's record is not the only one
     std::string advice = {};       ///< the fix, or that there is none
     std::string result = {};       ///< what the rerun with the fix showed
-    std::string caveats = {};      ///< its cost, its limits and an alternative
+    std::string cost = {};         ///< of the fix, in normal operation
+    std::string caveats = {};      ///< its limits, and an alternative
     /// How to rerun with the fix: arguments of `--set`, or else a variant.
     std::vector<std::string> settings = {};
     std::optional<std::string> variant = {};

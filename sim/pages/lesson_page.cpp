@@ -44,12 +44,14 @@ public:
         if (Reel* beside = screen_.beside())
             beside->follow(screen_.playhead(),
                            lesson::position_beside(player(), screen_.playhead()));
-        // A phone needs the height for the answers.
-        const double strip = chapters_.empty() || context_.is_slide || size.width < narrow_width
-                                 ? 0
-                                 : stage::chapter_strip_height;
+        // A phone needs the height for the answers, also on its side.
+        constexpr double low = 240;
+        const bool is_phone = size.width < narrow_width || size.height < low;
+        const double strip =
+            chapters_.empty() || context_.is_slide || is_phone ? 0 : stage::chapter_strip_height;
         size.height -= strip;
-        Frame frame = screen_.frame(size, bar_width, {});
+        Frame frame =
+            screen_.frame(size, bar_width, {.may_move_ends = controller_->may_move_ends()});
         if (!chart_.bars.empty() && (!context_.is_slide || screen_.playhead().at_end())) {
             const double scale = size.width < narrow_width ? 0.75 : 1;
             const scene::Look look{*context_.theme,
@@ -81,6 +83,9 @@ public:
             play_slide();
         } else if (entity == "button:play" && !player().finished()) {
             controller_->toggle_play();
+        } else if (name == "drop") {
+            if (const auto moved = screen_.drop())
+                controller_->move_end(moved->faults, moved->length);
         } else if (!screen_.viewer().is_aiming() && controller_->press(entity)) {
             return Json::object();
         } else if (auto reply = screen_.command(name, request)) {

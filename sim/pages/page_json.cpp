@@ -12,20 +12,20 @@ namespace {
 // clang-format off
 constexpr auto verb_names = std::to_array<std::string_view>({
     "", "seek", "select", "select-back", "select-forward", "follow", "filter-events", "show-idle",
-    "reveal", "select-row", "examine-row", "explain", "open-problem", "ask-about-record",
+    "reveal", "select-row", "examine-row", "explain", "open-problem",
     "go-to-step", "apply-fix", "compare-fix", "find-fix", "cancel-diagnosis", "play-from-start",
     "prolong", "open-search", "set-guarantee", "set-faults", "start-search", "stop-search",
     "minimize", "leave-view", "edit-file", "name-file", "remove-file", "restore-file", "paste-file",
     "choose-files", "set-client", "save-report", "watch", "find", "set", "set-name", "add-part",
-    "go-to-mistake", "run-draft", "discard-draft", "edit-text", "open-scenario", "open-recent",
-    "choose-concept", "open-course", "open-lesson", "open-glossary", "choose-track", "unfold",
-    "set-student", "save-answers", "start-afresh", "next", "back", "hint", "answer",
+    "go-to-mistake", "run-draft", "discard-draft", "edit-text", "use-control", "open-scenario",
+    "open-recent", "choose-concept", "open-course", "open-lesson", "open-glossary", "choose-track",
+    "unfold", "set-student", "save-answers", "start-afresh", "next", "back", "hint", "answer",
     "enter-number", "count-votes", "submit", "start-over", "skip", "claim-impossible",
     "stop-claim", "practice", "close"});
 constexpr auto kind_names = std::to_array<std::string_view>({
-    "column", "row", "list", "grid", "tiles", "card", "tile", "text", "button", "fold", "entry",
-    "answer", "choice", "progress", "field", "setting", "filter", "number", "editor", "toggle",
-    "picture", "report", "table", "article"});
+    "column", "row", "list", "grid", "group", "tiles", "card", "tile", "text", "button", "fold",
+    "entry", "answer", "choice", "progress", "field", "setting", "filter", "number", "editor",
+    "toggle", "picture", "report", "table", "article"});
 // clang-format on
 constexpr auto style_names =
     std::to_array<std::string_view>({"plain", "tree", "matrix", "figures", "log", "history"});

@@ -10,6 +10,7 @@
 #include "sim/screen/results/differences_page.h"
 #include "sim/screen/results/explanation_page.h"
 #include "sim/screen/results/problems_page.h"
+#include "sim/session/sandbox_run.h"
 #include "sim/session/stored_run.h"
 #include "sim/tell/report/report_text.h"
 
@@ -38,9 +39,10 @@ public:
         if (!problems().chosen()) screen_.playhead().seek(problems().opening());
     }
 
-    void open_problem(const std::string& check) {
+    void open_problem(const std::string& check, const std::string& record) {
         for (std::size_t i = 0; i < problems().list().size(); ++i)
-            if (std::ranges::count(problems().list()[i].checks, check) > 0) return choose(i);
+            if (std::ranges::count(problems().list()[i].checks, check) > 0)
+                return choose(i, record);
     }
 
     Frame frame(double seconds, scene::Size size, double bar_width) override {
@@ -59,7 +61,8 @@ public:
                           {.has_tracks = !context_.is_slide && screen_.beside() == nullptr &&
                                          size.height + bar_height_ >= roomy,
                            .may_move_ends = !context_.is_slide && document != nullptr &&
-                                            document->subject == nullptr});
+                                            document->subject == nullptr,
+                           .may_scroll = !context_.is_slide && bar_width < narrow_width});
         bar_height_ = frame.timeline.front().list.size.height;
         if (context_.is_slide) return frame;
         tabs_.add_to(frame.state, seconds);
@@ -76,7 +79,7 @@ public:
                 *screen_.recording(), request.value("value", ""), variants(),
                 context_.say.language(), context_.working(msg("Rerunning to find the cause…"))));
         if (tabs_.command(name, request)) return Json::object();
-        if (name == "look") problems_.reset();
+        if (name == "look") list_problems_anew();
         if (problems_ && problems_->recording() == screen_.recording())
             document_.search_from(problems_->checks());
         if (on_problems(name, request)) {
@@ -84,9 +87,13 @@ public:
             return Json::object();
         }
         const RecordingPtr before = screen_.recording();
+        // Another length of a fault moves the problem, and the cursor goes with it.
+        const bool follows =
+            name == "drop" && problems().is_shown_at(screen_.playhead().position().event);
         std::optional<Reply> reply = document_.command(name, request);
         if (!reply) reply = screen_.command(name, request);
-        if ((name == "minimize" || name == "leave-view") && screen_.recording() != before)
+        if ((follows || name == "minimize" || name == "leave-view") &&
+            screen_.recording() != before)
             open_first_problem();
         if (screen_.recording() != before) screen_.compare_with(nullptr, {}, {});
         has_changed_ |= name == "look" || screen_.recording() != before;
@@ -130,6 +137,7 @@ public:
             choose(static_cast<std::size_t>(problem), word_in(words, "about"));
         if (!context_.is_slide) tabs_.show_again(words);
         screen_.viewer().show_again(words);
+        screen_.axis().set_halvings(scenario::parse_integer(word_in(words, "axis")).value_or(0));
     }
 
     /// The editor opens with this text, which has a mistake.
@@ -138,6 +146,8 @@ public:
 private:
     std::string shown() {
         std::string words = screen_.viewer().shown() + tabs_.shown();
+        words += fmt::format(" event={} axis={}", screen_.playhead().position().event.value,
+                             screen_.axis().halvings());
         if (const std::optional<std::size_t> chosen = problems().chosen())
             words += fmt::format(" problem={} about={}", *chosen, problems().record());
         return words;
@@ -149,6 +159,18 @@ private:
         const bool is_whole = !ui::is_truncated(*run);
         return problems_.emplace(run, is_whole ? list_problems(*run, context_.say.language())
                                                : std::vector<ListedProblem>{});
+    }
+
+    /// In another language, the same problem stays open.
+    void list_problems_anew() {
+        const std::optional<std::size_t> chosen = problems().chosen();
+        const std::string record = problems().record();
+        const Question asked = chosen ? problems().list()[*chosen].question : Question{};
+        problems_.reset();
+        for (std::size_t i = 0; chosen && i < problems().list().size(); ++i)
+            if (const Question& one = problems().list()[i].question;
+                one.check == asked.check && one.position == asked.position)
+                problems().choose(i, record);
     }
 
     /// False: the command is not the Problems panel's.
@@ -179,7 +201,6 @@ private:
             case ui::Verb::open_problem:
                 choose(is_listed ? std::optional<std::size_t>(number) : std::nullopt);
                 break;
-            case ui::Verb::ask_about_record: choose(problems().chosen(), action.value); break;
             case ui::Verb::go_to_step:
                 stage_problem();
                 screen_.playhead().seek(trace::EventId{number});
@@ -275,7 +296,7 @@ private:
                 {"draft", std::exchange(draft_, {})},
                 {"isView", document != nullptr && document->subject != nullptr},
                 {"isChanged", screen_.branches().can_undo()},
-                {"isSandbox", story.id == "sandbox"},
+                {"isSandbox", is_sandbox(story)},
                 {"canRerun", !run.was_served()},
                 {"isComparing", screen_.beside() != nullptr},
                 {"title", story.title.by_language.empty() ? story.id : story.title.in(language)},
@@ -332,13 +353,16 @@ Result<std::unique_ptr<Page>> open_run(const Source& source, const Json& place,
             place.value("title", ""), place.value("besideTitle", ""));
     }
     if (place.contains("shows")) page->show_again(place.at("shows"));
-    if (from)
-        page->screen().viewer().resume(page->screen().playhead(), *from);
-    else if (place.contains("at") || context.is_slide)
-        page->screen().playhead().seek(core::Instant{place.value("at", std::int64_t{0})});
+    // Several events can have one time.
+    const auto event = scenario::parse_integer(word_in(place.value("shows", ""), "event"));
+    const Continuation moment{
+        .time = core::Instant{place.value("at", std::int64_t{0})},
+        .event = event ? trace::EventId{static_cast<std::uint64_t>(*event)} : trace::no_event};
+    if (from || place.contains("at") || context.is_slide)
+        page->screen().viewer().resume(page->screen().playhead(), from.value_or(moment));
     else
         page->open_first_problem();
-    if (place.contains("check")) page->open_problem(place.at("check"));
+    if (place.contains("check")) page->open_problem(place.at("check"), place.value("about", ""));
     return page;
 }
 

@@ -27,6 +27,18 @@ Pane title_pane(const std::string& title, scene::Rect area, const scene::Theme& 
     return pane;
 }
 
+/// A fault has the words of its mark on the timeline.
+std::string latest_event(Reel& reel, std::string_view language) {
+    const trace::Event* last = reel.last_visible();
+    if (last == nullptr) return {};
+    const trace::NameTable& names = reel.recording().names();
+    if (const auto* fired = std::get_if<trace::FaultFired>(&last->payload))
+        return scene::fault_mark(last->time, names.text(fired->action), names.text(fired->target),
+                                 language)
+            .label;
+    return scene::sentence_of(*last, {names, reel.recording().index(), language});
+}
+
 }  // namespace
 
 const DiskView* Reel::disk(const DiskPlace& place, const std::function<bool()>& go_on) {
@@ -155,8 +167,10 @@ Frame RunScreen::frame(scene::Size size, double bar_width, BarOptions bar) {
     bar_.has_tracks &= bar_width >= narrow_width;
     Frame frame{.is_moving = reel_->is_moving()};
     const scene::Rect area{0, 0, std::max(size.width, 240.0), std::max(size.height, 200.0)};
+    const bool scrolls =
+        bar.may_scroll && area.width < narrow_width && viewer_.view() == View::stage;
     if (beside_ == nullptr)
-        frame.panes.push_back(pane_of(*reel_, area));
+        frame.panes.push_back(pane_of(*reel_, {0, 0, area.width, scrolls ? 0 : area.height}));
     else if (area.width < narrow_width && !context_.is_slide)
         frame.panes = one_of_two_runs(area);  // half of a phone's stage is too small to read
     else
@@ -164,18 +178,15 @@ Frame RunScreen::frame(scene::Size size, double bar_width, BarOptions bar) {
     stage::Transport transport = transport_of(*reel_, timeline_state());
     transport.can_undo = branches_.can_undo();
     if (!context_.is_slide) transport.more = {{"views", context_.say("View…")}};
+    if (branches_.can_redo())
+        transport.more.insert(transport.more.begin(), {"redo", context_.say("Redo")});
     const double width = std::max(bar_width, 240.0);
     frame.timeline.push_back(
         {.list = stage::draw(
              transport,
              look({width, stage::transport_height(width, transport.timeline.tracks.size())}))});
-    const trace::Event* last = reel_->last_visible();
-    frame.state["playback"] = {
-        {"clock", scene::clock_text(reel_->time())},
-        {"event", last == nullptr
-                      ? std::string()
-                      : scene::sentence_of(*last, {recording()->names(), recording()->index(),
-                                                   context_.say.language()})}};
+    frame.state["playback"] = {{"clock", scene::clock_text(reel_->time())},
+                               {"event", latest_event(*reel_, context_.say.language())}};
     return frame;
 }
 

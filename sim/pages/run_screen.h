@@ -42,6 +42,7 @@ public:
     Viewer& viewer() { return viewer_; }
     Reel& playhead() { return *reel_; }
     const RecordingPtr& recording() const { return reel_->shared(); }
+    TimeAxis& axis() { return axis_; }
     Branches& branches() { return branches_; }
 
     /// Continues with another recording at the same time, and forgets the branches.
@@ -61,6 +62,7 @@ public:
     struct BarOptions {
         bool has_tracks = false;
         bool may_move_ends = false;
+        bool may_scroll = false;  ///< on a phone, the stage takes the height that its cards need
     };
     Frame frame(scene::Size size, double bar_width, BarOptions bar);
     /// Ends a drag on the timeline.

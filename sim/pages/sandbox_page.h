@@ -1,5 +1,5 @@
 #pragma once
-// The sandbox as a page: it passes presses and time to sim/screen/sandbox/screen, and serves its
+// The sandbox as a page: it passes presses and time to sim/screen/sandbox/controls, and serves its
 // requests.
 
 #include "sim/pages/page.h"

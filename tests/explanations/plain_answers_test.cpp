@@ -52,7 +52,8 @@ TEST(PlainAnswers, of_the_library_are_short_and_have_no_jargon) {
             EXPECT_LE(words_in(step.at("text")), 8) << step;
             expect_no_jargon(step.at("text"));
         }
-        for (const char* part : {"headline", "cause", "impact", "advice", "result", "caveats"})
+        for (const char* part :
+             {"headline", "cause", "impact", "advice", "result", "cost", "caveats"})
             expect_no_jargon(answer.at(part));
     }
     EXPECT_GE(answered, 80);
@@ -209,8 +210,18 @@ TEST(PlainAnswers, tell_faults_at_one_instant_in_one_step) {
 TEST(PlainAnswers, say_why_a_fix_is_no_guarantee_and_name_one_that_is) {
     const std::string caveats =
         explained_as_json("group-rebalance-storm").at("answer").at("caveats");
-    EXPECT_THAT(caveats, HasSubstr("still possible, because records can be processed before"));
+    EXPECT_THAT(caveats, HasSubstr("still cause this, because records can be processed before"));
     EXPECT_THAT(caveats, HasSubstr("For a guarantee: Make billing store each record's ID"));
+}
+
+TEST(PlainAnswers, name_the_records_of_a_check_that_follows_from_another_harm) {
+    for (const char* name : {"zombie-last", "lost-acked-old-timestamps"})
+        EXPECT_THAT(explained(std::string("../../../verdicts/accounted/") + name + ".yaml"),
+                    testing::StartsWith("shop/"));
+}
+
+TEST(PlainAnswers, give_the_cost_for_the_producer_that_pays_it) {
+    EXPECT_THAT(explained("../screen/marketplace.yaml"), HasSubstr("Cost: a typical send takes"));
 }
 
 TEST(PlainAnswers, blame_no_damage_that_the_reruns_do_not_need) {

@@ -71,9 +71,9 @@ std::string fix_for(const std::string& arguments) {
 }
 
 TEST(Remedies, reach_into_short_forms_and_apply_client_by_client) {
-    EXPECT_THAT(
-        fix_for("eight-threads.yaml"),
-        testing::StartsWith("Give each key to one worker of billing. Such harm is still possible"));
+    EXPECT_THAT(fix_for("eight-threads.yaml"),
+                testing::StartsWith(
+                    "Give each key to one worker of billing. Other faults can still cause"));
     EXPECT_THAT(fix_for("crash-behind-a-processor.yaml"),
                 HasSubstr("Make billing store each record's ID"));
 }

@@ -216,9 +216,7 @@ bool may_see_the_real_world(const std::string& room) {
 /// A picture decides nothing and prints tenths of a pixel: it may round. Who only listens to a run
 /// decides nothing either: it may do so on a thread of its own.
 bool decides_nothing(const std::string& path, const std::string& line) {
-    const bool draws = room_of(path) == "sim/picture/scene" ||
-                       room_of(path) == "sim/picture/stage" ||
-                       room_of(path) == "sim/screen/sandbox/screen";
+    const bool draws = room_of(path) == "sim/picture/scene" || room_of(path) == "sim/picture/stage";
     return (draws && line == "#include <cmath>") ||
            (path.starts_with("sim/run/lagging_sink.") &&
             (line == "#include <thread>" || line == "#include <mutex>"));

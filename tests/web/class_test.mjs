@@ -13,7 +13,7 @@ async function openLab(page, name, id) {
   await page.getByRole('link', { name: 'Course' }).click()
   await page.getByRole('link', { name }).click()
   if (id) {
-    await page.getByRole('textbox', { name: /student ID/ }).fill(id)
+    await page.getByRole('textbox', { name: /student ID/ }).fill(id.replace('s1', 'ｓ１'))
     await page.keyboard.press('Enter')
   }
   await page.locator('header').getByText('s1234').waitFor()

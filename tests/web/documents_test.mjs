@@ -69,7 +69,7 @@ await runTests(site, {
       await entity(page, 'node:broker-3').waitFor()
       await page.reload()
       await page.getByRole('link', { name: 'Library' }).click()
-      await button(page, 'Continue: The sandbox before a rewind').click()
+      await button(page, 'Continue: An earlier sandbox').click()
       await entity(page, 'node:consumer-2').waitFor()
     }),
 
@@ -117,6 +117,33 @@ await runTests(site, {
       await press(page, 'button:undo')
       await page.locator('.cm-line', { hasText: 'retries' }).waitFor({ state: 'detached' })
     }),
+
+  'typing stays when an earlier text is run late': () => site.visit(link, laptop, async page => {
+    await page.locator('[data-id=fix]').waitFor()
+    await button(page, 'Edit').click()
+    await button(page, 'Text').click()
+    await page.locator('.cm-line').first().click()
+    await page.keyboard.press('Control+End')
+    // A busy engine: it gets nothing until both texts have been sent.
+    await page.evaluate(() => {
+      const { prototype } = window.Worker
+      const { postMessage } = prototype
+      const held = []
+      prototype.postMessage = function (...message) { held.push(() => postMessage.apply(this, message)) }
+      window.release = () => {
+        prototype.postMessage = postMessage
+        for (const send of held) send()
+      }
+    })
+    for (const line of ['\n# mine', '\nunfinished: [']) {
+      await page.keyboard.type(line)
+      await page.waitForTimeout(900)
+    }
+    await page.evaluate(() => window.release())
+    await page.waitForFunction(() => localStorage.getItem('brokerscope.continued')?.includes('# mine'))
+    await button(page, /^Line \d+/).waitFor()
+    await page.locator('.cm-line', { hasText: 'unfinished: [' }).waitFor()
+  }),
 
   'a file with a mistake opens at it, and typing survives a reload and another page': () =>
     site.visit('', laptop, async page => {
@@ -201,5 +228,9 @@ expect: {}`).toString('base64url'), laptop, async page => {
       await button(page, 'Edit').click()
       assert.equal(await page.getByLabel('Producer shop: acks').inputValue(), 'all')
       assert.equal(await page.getByLabel('Producer shop: count').inputValue(), '4')
+      await page.goBack()
+      await page.locator('[data-id=problem-1], [data-id=playRun]').first().waitFor({ state: 'attached' })
+      assert.match(page.url(), /[#&]text=/)
+      assert.doesNotMatch(page.url(), /subject=/)
     }),
 })

@@ -171,6 +171,28 @@ await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed
     assert.deepEqual(hidden, [])
   },
 
+  'on a small phone, a challenge has tools for a finger, and its verdict is in view': () =>
+    site.visit('#lesson=send-and-retry&step=4', { ...phone, viewport: { width: 375, height: 553 } }, async page => {
+      assert.ok((await entity(page, 'button:drop-response').boundingBox()).height >= 30)
+      await shoot(page, 'small-challenge')
+      await press(page, 'button:drop-request')
+      await press(page, 'node:shop')
+      await page.getByText('Not yet').waitFor()
+      await shoot(page, 'small-verdict')
+      const [verdict, footer] = await Promise.all(['lessonChallenge', 'lessonButtons']
+        .map(id => page.locator(`[data-id=${id}]`).boundingBox()))
+      assert.ok(verdict.y + verdict.height <= footer.y + 1)
+    }),
+
+  'Continue leads to the chapter that was left in the middle': () =>
+    site.visit('#lesson=send-and-retry', desktop, async page => {
+      await page.locator('[data-step="0"][data-phase=told]').waitFor()
+      await page.locator('[data-id=goOn]').click()
+      await page.locator('[data-step="1"]').waitFor()
+      await page.getByRole('link', { name: 'Course' }).first().click()
+      await page.getByRole('link', { name: /^Continue: 4/ }).waitFor()
+    }),
+
   'a chapter is opened from the strip, and has a timeline only in its challenge': () =>
     site.visit('#lesson=why-a-queue', desktop, async page => {
       await press(page, 'button:chapter:the-log')

@@ -45,9 +45,7 @@ function textsOfPanel(file, first) {
 /** In the page. */
 function textsOfBlocks(root) {
   const leaves = '.is-text, .is-button, .is-fold, :is(.is-entry, .is-answer) > *, label span, input:not(label *), textarea, select, tbody tr'
-  // The GUI keeps this card in view, below the rest.
-  const isPinned = one => Number(one.closest('.is-card.primary') !== null)
-  return [...root.querySelectorAll(leaves)].sort((a, b) => isPinned(a) - isPinned(b)).map(one =>
+  return [...root.querySelectorAll(leaves)].map(one =>
     one.cells ? [...one.cells].map(cell => cell.textContent).join(' | ') : one.tagName === 'BUTTON' ? one.textContent : one.value ?? one.textContent)
 }
 
@@ -122,7 +120,8 @@ const type = (id, text) => ({
 await runTests(site, {
   'the course, the library, the audit and the settings': () => compare([], '', 'en', [
     ...[{ lines: ['click button:edit'], clicks: page => button(page, 'Edit').click() }, type('settingFilter', 'retr')]
-      .map(on('blocks', '.settings')),
+      .map(on('sandboxSettings', '.settings')),
+    ...[click('acks:0')].map(on('blocks', '.controls')),
     ...[follow('door-course', 'Course'), type('lesson-search', 'duplicate')].map(on('doors', '.course')),
     ...[follow('door-library', 'Library'), type('library-search', 'zombie')].map(on('doors', '.library')),
     ...[follow('door-audit', 'Audit'), type('auditText', 'acks=1')].map(on('audit', '.audit')),

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import zlib from 'node:zlib'
 import {
-  assertFits, brokerscope, button, described, desktop, download, entity, laptop, phone, press, root,
-  runTests, scratch, sharedLink, shoot, startSite,
+  assertFits, brokerscope, button, chosen, described, desktop, download, entity, laptop, phone, press,
+  root, runTests, scratch, sharedLink, shoot, startSite,
 } from './site.mjs'
 
 const site = await startSite()
@@ -45,12 +45,7 @@ await runTests(site, {
     await site.visit(link, { ...phone, colorScheme: 'dark' }, async page => {
       await described(page, 'button:score:lost', lost)
       await shoot(page, 'sandbox-loss-phone-dark')
-      // A short run is explained unasked, and the button moves when that answer arrives.
-      await callout(page, /before the record was replicated|Explain reruns/)
       await press(page, 'button:explain')
-      await callout(page, 'before the record was replicated')
-      await shoot(page, 'walkthrough-phone-dark')
-      await press(page, 'button:trace')
       assert.match(await page.locator('[data-id=cause]').textContent(), /before the record was replicated/)
       await page.locator('aside').getByText(/broker-\d loses power/).first().waitFor()
       await described(page, 'button:score:lost', lost)
@@ -102,6 +97,32 @@ await runTests(site, {
     await shoot(page, 'sandbox-phone-settings')
   }),
 
+  'on a small phone, a callout is in view and moves nothing, and a tool brings back the stage': () =>
+    site.visit('', { ...phone, viewport: { width: 375, height: 553 } }, async page => {
+      await press(page, 'button:play')
+      await described(page, 'button:play', /^Play/)
+      await entity(page, 'node:producer-1').scrollIntoViewIfNeeded()
+      const place = () => entity(page, 'node:producer-1').boundingBox()
+      const before = await place()
+      await press(page, 'node:producer-1')
+      const { y, height } = await page.locator('[data-id=callout]').boundingBox()
+      assert.ok(y > 0 && y + height <= 553)
+      assert.deepEqual(await place(), before)
+      await shoot(page, 'sandbox-small-phone')
+      await press(page, 'button:dismiss')
+      for (const id of ['more', 'layers']) await entity(page, `button:${id}`).click()
+      await page.waitForFunction(() => {
+        const top = document.querySelector('[data-entity^="button:show:"]')?.getBoundingClientRect().top ?? -1
+        return top > 0 && top < 553
+      })
+    }),
+
+  'on a small phone, a dimmed control says why': () =>
+    site.visit('', { ...phone, viewport: { width: 375, height: 553 } }, async page => {
+      await press(page, 'button:min-isr:-')
+      await page.locator('.notice').waitFor()
+    }),
+
   'a share group continues from a link, on a phone': async () => {
     let link
     await site.visit('', laptop, async page => {
@@ -110,7 +131,7 @@ await runTests(site, {
         await entity(page, 'node:consumer-2').waitFor()
       }
       await press(page, 'button:group-type:share')
-      await described(page, 'button:group-type:share', /selected/)
+      await chosen(page, 'button:group-type:share')
       link = await sharedLink(page)
     })
     await site.visit(link, phone, async page => {
@@ -130,6 +151,11 @@ await runTests(site, {
     await described(page, 'node:broker-2', /crashed/)
     await page.keyboard.press('Control+z')
     await described(page, 'node:broker-2', /^broker-2, Leader of/)
+    await press(page, 'button:brokers:+')
+    await entity(page, 'node:broker-3').waitFor()
+    await page.keyboard.press(' ')
+    await described(page, 'button:play', /^Play/)
+    assert.equal(await entity(page, 'node:broker-4').count(), 0)
   }),
 
   'a reload, a new tab and a saved file continue the sandbox': () => site.visit('', laptop, async page => {
@@ -154,7 +180,9 @@ await runTests(site, {
     await chooser.setFiles(saved)
     await described(page, 'node:broker-2', /crashed/)
     // The address is a link to the file's run now, and a change must outlast that.
-    await press(page, 'button:brokers:+')
+    // This waits until the new page's controls stand still.
+    await entity(page, 'button:brokers:+').click()
+    await entity(page, 'node:broker-3').waitFor()
     await isKept('add')
     await page.reload()
     await entity(page, 'node:broker-3').waitFor()
@@ -228,12 +256,12 @@ await runTests(site, {
       await press(page, `button:${control}`)
       await entity(page, 'node:broker-3').waitFor()
     }
-    await described(page, 'button:acks:all', /selected/)
+    await chosen(page, 'button:acks:all')
     await stallNextLongRequest(page)
     await press(page, 'button:break')
     await button(page, 'Cancel').click()
     await described(page, 'button:play', /^Play/)
-    await described(page, 'button:acks:all', /selected/)
+    await chosen(page, 'button:acks:all')
     await entity(page, 'node:broker-3').waitFor()
   }),
 

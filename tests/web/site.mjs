@@ -122,11 +122,14 @@ export async function runTests(site, tests) {
 }
 
 export const button = (page, name) => page.getByRole('button', { name }).first()
-export const entity = (page, id) => page.locator(`[data-entity="${id}"]`)
+export const entity = (page, id) => page.locator(
+  `[data-entity="${id}"], .sandbox button[data-id="${id.replace('button:', '')}"]`)
 
 /** Waits until a thing in the picture has an accessible name that matches. */
 export const described = (page, id, pattern) =>
   entity(page, id).and(page.getByRole('button', { name: pattern })).waitFor()
+
+export const chosen = (page, id) => entity(page, id).and(page.locator('[aria-pressed=true]')).waitFor()
 
 /** Firefox's driver has no touch screen, so there a phone gets the mouse. */
 export const tap = control => isFirefox ? control.click() : control.tap()

@@ -12,6 +12,7 @@ ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent) : PageView(w
     setObjectName(QStringLiteral("problems"));
     connect(&workspace_, &Workspace::opened, this, [this] {
         goes_there_ = true;
+        follows_ = false;
         left_at_ = workspace_.playback()->position();
         listing_.reset();
         list();
@@ -19,7 +20,8 @@ ProblemsPanel::ProblemsPanel(Workspace& workspace, QWidget* parent) : PageView(w
     for (const auto signal : {&Workspace::revealsChanged, &Workspace::languageChanged})
         connect(&workspace_, signal, this, &ProblemsPanel::list);
     connect(&workspace_, &Workspace::branchChanged, this, [this] {
-        goes_there_ = false;
+        goes_there_ = std::exchange(follows_, false);
+        if (goes_there_) left_at_ = workspace_.playback()->position();
         list();
     });
     connect(&workspace_, &Workspace::moved, this, [this] {
@@ -60,7 +62,6 @@ void ProblemsPanel::perform(const ui::Action& action) {
         case open_problem:
             return choose(action.value.empty() ? std::nullopt
                                                : std::optional<std::size_t>(action.number()));
-        case ask_about_record: return choose(problems_->chosen(), action.value);
         case go_to_step:
             goes_there_ = false;
             showOnStage();
@@ -92,6 +93,10 @@ void ProblemsPanel::goToFirst() {
     goThere();
 }
 
+void ProblemsPanel::followToNextRun() {
+    follows_ = problems_ && problems_->is_shown_at(workspace_.playback()->position().event);
+}
+
 void ProblemsPanel::list() {
     const bool may_list = is_active_ && showsResults(workspace_) && !workspace_.actsElsewhere();
     const RecordingPtr run = may_list ? workspace_.sharedRecording() : nullptr;
@@ -113,7 +118,8 @@ void ProblemsPanel::list() {
                 const bool has_any = !found.empty() && run != fixed_.lock();
                 problems_.emplace(run, std::move(found)).choose(has_any ? open : std::nullopt);
                 Q_EMIT listed();
-                if (!wanted_check_.empty()) return chooseCheck(std::exchange(wanted_check_, {}));
+                if (!wanted_check_.empty())
+                    return chooseCheck(std::exchange(wanted_check_, {}), wanted_record_);
                 goThere();
                 diagnose();
             });
@@ -121,21 +127,23 @@ void ProblemsPanel::list() {
     Q_EMIT listed();
 }
 
-void ProblemsPanel::chooseCheck(const std::string& check) {
+void ProblemsPanel::chooseCheck(const std::string& check, const std::string& record) {
+    wanted_record_ = record;
     wanted_check_ = problems_ ? "" : check;
     if (!problems_) return;
     const std::vector<sim::ListedProblem>& all = problems_->list();
     const auto found = std::ranges::find_if(all, [&](const sim::ListedProblem& one) {
         return std::ranges::count(one.checks, check) > 0;
     });
-    if (found != all.end()) problems_->choose(static_cast<std::size_t>(found - all.begin()));
+    if (found != all.end())
+        problems_->choose(static_cast<std::size_t>(found - all.begin()), record);
     goThere();
     diagnose();
 }
 
-void ProblemsPanel::choose(std::optional<std::size_t> problem, const std::string& record) {
+void ProblemsPanel::choose(std::optional<std::size_t> problem) {
     if (!problems_) return;
-    problems_->choose(problem, record);
+    problems_->choose(problem);
     workspace_.playback()->pause();
     goes_there_ = true;
     left_at_ = workspace_.playback()->position();

@@ -23,10 +23,12 @@ public:
     void stayHere() { goes_there_ = false; }
     /// Moves to the first problem of the current branch, once it is listed.
     void goToFirst();
+    /// If the cursor is at the problem, it goes to where the next branch has it.
+    void followToNextRun();
     /// Shows what a count or a harmed record stands for. False: `entity` is neither.
     bool press(const std::string& entity);
     /// Opens the problem that has this finding, if there is one.
-    void chooseCheck(const std::string& check);
+    void chooseCheck(const std::string& check, const std::string& record = {});
 
 Q_SIGNALS:
     void listed();
@@ -46,7 +48,7 @@ private:
     ui::Block describe() override;
     void perform(const ui::Action& action) override;
     void list();
-    void choose(std::optional<std::size_t> problem, const std::string& record = {});
+    void choose(std::optional<std::size_t> problem);
     void diagnose(bool reruns = true);
     void goThere();
     void showOnStage();
@@ -56,9 +58,10 @@ private:
     std::optional<sim::Problems> problems_;
     RecordingPtr listing_;  ///< whose problems are known, or on their way
     std::string listed_in_;
-    std::string wanted_check_;
+    std::string wanted_check_, wanted_record_;
     std::weak_ptr<const sim::Recording> fixed_;  ///< the latest run that has a fix applied
     std::string fixed_result_;
+    bool follows_ = false;
     JobId job_ = 0;  ///< that lists, diagnoses or runs the fix
     bool is_active_ = true;
     bool was_canceled_ = false;

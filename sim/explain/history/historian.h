@@ -82,6 +82,7 @@ private:
     bool skipped_by_share_group(Moments life, const Moment& write);
     void add_reset(const Moment& reset);
     bool skipped(Moments life);
+    bool skipped_after_poll(Moments life, const Moment& poll, const Moment* passed);
     const Moment* removal_of(Moments life, const Moment& write) const;
     void add_removal(const Moment& removal, const Moment& write);
     bool reordered();

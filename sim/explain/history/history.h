@@ -24,6 +24,7 @@ struct Finding {
     Moment moment;
     std::int64_t count = 0, other = 0;  ///< see the mechanism's sentence
     core::Duration span = {};
+    trace::Name crashed = {};  ///< the client whose crash has led to it, if there is one
 };
 
 struct History {

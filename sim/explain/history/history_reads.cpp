@@ -147,8 +147,14 @@ void Historian::add_rewind(const Moment& earlier, const Moment& again) {
     if (!resumes) return add_reset(*reset);
     mention(stored);
     mention(reset);
+    // A crash is the reason only if the consumer could still have committed.
+    const Moment* end =
+        first<trace::NodeCrashed, trace::MemberLeft, trace::CommitRejected, trace::PollOverdue>(
+            changes(earlier.place, std::max(earlier.place, reset->place)),
+            [&](const Moment& one) { return one.client == earlier.client; });
+    const bool has_crashed = end != nullptr && end->is<trace::NodeCrashed>();
     if (past == nullptr && !has_found("worked-after-revoke"))
-        add(reset, "not-committed");
+        add(reset, "not-committed", {.crashed = has_crashed ? earlier.client : trace::Name{}});
     else if (past == nullptr)
         add(reset);
     else if (past != stored && commit != nullptr && was_reset_between(*past, *stored))
@@ -267,12 +273,18 @@ bool Historian::reread(Moments life, Place until) {
 /// How the record left the log, if it did so by Kafka's own rules.
 const Moment* Historian::removal_of(Moments life, const Moment& write) const {
     if (const Moment* compacted = first<trace::RecordsCompacted>(life)) return compacted;
+    const auto is_here = [&](const Moment& one) { return one.partition == write.partition; };
+    // Followers apply retention too, but only the leader's log decides what can be read.
     return first<trace::LogStartAdvanced, trace::TopicDeleted>(
         changes(write.place), [&](const Moment& one) {
             if (const auto* deleted = one.as<trace::TopicDeleted>())
                 return deleted->topic == write.partition.topic;
-            return one.partition == write.partition &&
-                   one.get<trace::LogStartAdvanced>().log_start_offset > write.offset;
+            if (!is_here(one) ||
+                one.get<trace::LogStartAdvanced>().log_start_offset <= write.offset)
+                return false;
+            const Moment* leader =
+                last<trace::LeaderStarted>(changes(write.place, one.place), is_here);
+            return one.event.node == (leader != nullptr ? *leader : write).event.node;
         });
 }
 
@@ -334,28 +346,46 @@ bool Historian::skipped(Moments life) {
             return reset == nullptr && one.partition == write->partition &&
                    one.get<trace::LeaderElected>().unclean;
         }));
-    } else {
-        const Moment* done = handling(life);
-        const Place until =
-            passed == nullptr ? no_place : passed->place;  // without a group, no commit
-        if (done != poll && done->place < until && until != example_.witness) return false;
-        const Moment* failed = last<trace::RecordProcessed>(between(life, 0, until), by_reader);
-        if (passed == nullptr && failed == nullptr) return false;
-        add(poll);
-        add(failed);
-        mention(done);
-        if (failed != nullptr)
-            add(last<trace::TxnEnded>(changes(poll->place, failed->place), by_reader));
-        if (done == poll && failed == nullptr)
-            add(process_end(poll->client, poll->place, no_place));
+    } else if (!skipped_after_poll(life, *poll, passed)) {
+        return false;
     }
     if (reset != nullptr)
         add_reset(*passed);
-    else if (poll != nullptr)
-        add(passed, "committed-early");
-    else
+    else if (poll == nullptr && passed != nullptr && was_reset_between(*write, *passed))
+        add(passed, "skipped-by-reset");
+    else if (poll == nullptr)
         add(passed, "committed-by-other");
     return passed != nullptr || poll != nullptr;
+}
+
+/// `passed` is the commit or the reset that went past the record. Without a group, there is none.
+bool Historian::skipped_after_poll(Moments life, const Moment& poll, const Moment* passed) {
+    const auto by_reader = [&](const Moment& one) { return is_reader(one); };
+    const Moment* done = handling(life);
+    const Place until = passed == nullptr ? no_place : passed->place;
+    if (done != &poll && done->place < until && until != example_.witness) return false;
+    const Moment* failed = last<trace::RecordProcessed>(between(life, 0, until), by_reader);
+    if (passed == nullptr && failed == nullptr) return false;
+    add(&poll);
+    if (failed != nullptr && failed->get<trace::RecordProcessed>().failed &&
+        !value(*failed, Scope::application, R"(process."on.error"."dead-letter")").empty())
+        note(MechanismId("dead-lettered").row, *failed);
+    add(failed);
+    mention(done);
+    if (failed != nullptr)
+        add(last<trace::TxnEnded>(changes(poll.place, failed->place), by_reader));
+    const Moment* end = done == &poll && failed == nullptr
+                            ? process_end(poll.client, poll.place, no_place)
+                            : nullptr;
+    add(end);
+    if (passed == nullptr || !passed->is<trace::OffsetsCommitted>()) return true;
+    if (failed == nullptr && end == nullptr &&
+        value(poll, Scope::application, "process.commit.when") == "before")
+        add(passed, "commits-first");
+    const bool has_crashed =
+        end != nullptr && end->is<trace::NodeCrashed>() && passed->client == poll.client;
+    add(passed, "committed-early", {.crashed = has_crashed ? poll.client : trace::Name{}});
+    return true;
 }
 
 bool Historian::reordered() {

@@ -176,6 +176,22 @@ Changes throttled_moves(const scenario::Scenario& scenario) {
     return changes;
 }
 
+/// A reset to the start of the log skips nothing.
+Changes resets_to_the_start(const scenario::Scenario& scenario) {
+    Changes changes;
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i)
+        if (const auto* reset =
+                std::get_if<scenario::ResetOffsets>(&scenario.faults[i].action.what);
+            reset != nullptr && reset->to != scenario::ResetOffsets::To::earliest)
+            changes.push_back({.settings = {{.scope = Scope::application,
+                                             .target = reset->group,
+                                             .key = "reset-offsets.to",
+                                             .value = "earliest",
+                                             .option = fmt::format(
+                                                 "faults.{}.do.reset-offsets.to=earliest", i)}}});
+    return changes;
+}
+
 constexpr std::string_view postponed_key = "shutdown.at";
 
 /// Empty unless the action takes down one broker, which it names.
@@ -248,9 +264,9 @@ Changes joined_groups(const ScenarioSettings& settings) {
         const std::string group = client->consumer->group();
         if (effect.empty() || group.empty()) continue;
         const std::string& first = groups.try_emplace(effect, group).first->second;
-        if (first != group)
-            changes.push_back({.settings = {settings.change(Scope::consumer, client->family,
-                                                            "group.id", first)}});
+        if (first == group) continue;
+        const Setting joined = settings.change(Scope::consumer, client->family, "group.id", first);
+        if (!removes_what_is_named(settings, joined)) changes.push_back({.settings = {joined}});
     }
     return changes;
 }
@@ -261,6 +277,8 @@ std::vector<Changes> changes_for(const ScenarioSettings& settings, const Leads& 
     std::vector<Changes> all{separated_outages(settings.scenario(), leads.faults)};
     if (leads.clues.contains("reassign") && (leads.symptoms & symptom::slow) != 0)
         all.push_back(throttled_moves(settings.scenario()));
+    if (leads.clues.contains("skipped-by-reset"))
+        all.push_back(resets_to_the_start(settings.scenario()));
     if (leads.clues.contains("two-groups")) all.push_back(joined_groups(settings));
     for (const Remedy& row : remedies()) {
         const auto is_clue = [&](const std::string& clue) { return is_one_of(clue, row.clues); };

@@ -11,22 +11,25 @@ namespace {
 
 std::optional<Cost> cost_between(const scenario::Scenario& scenario, const Outcome& before,
                                  const Outcome& after) {
-    std::vector<core::Duration> was, is;
+    std::optional<Cost> worst;
     for (const auto& [client, latencies] : before.latencies) {
         const auto other = after.latencies.find(client);
         // A processor numbers its results as it goes, so equal numbers are not the same records.
         const scenario::Client* known = scenario.client(client);
         if (other == after.latencies.end() || known == nullptr || known->consumer) continue;
+        std::vector<core::Duration> was, is;
         for (std::size_t i = 0; i < std::min(latencies.size(), other->second.size()); ++i) {
             if (latencies[i].ns < 0 || other->second[i].ns < 0) continue;
             was.push_back(latencies[i]);
             is.push_back(other->second[i]);
         }
+        if (was.empty()) continue;
+        std::ranges::sort(was);
+        std::ranges::sort(is);
+        const Cost own{was[was.size() / 2], is[is.size() / 2]};
+        if (!worst || own.after - own.before > worst->after - worst->before) worst = own;
     }
-    if (was.empty()) return std::nullopt;
-    std::ranges::sort(was);
-    std::ranges::sort(is);
-    return Cost{was[was.size() / 2], is[is.size() / 2]};
+    return worst;
 }
 
 }  // namespace

@@ -7,7 +7,8 @@
 
 namespace brokerscope::sim::cause {
 
-/// The median time to the acknowledgment, over the records that have one in both runs.
+/// The median time to the acknowledgment, over the records that have one in both runs. It is that
+/// of the producer that the change slows most, because busier ones would hide it.
 struct Cost {
     core::Duration before, after;
     bool is_significant() const {

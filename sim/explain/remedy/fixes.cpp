@@ -62,7 +62,10 @@ public:
     /// Adds to `all` each candidate that is valid when it is tried alone.
     void try_together(Changes all, const std::vector<Changes>& candidates) {
         for (const Changes& changes : candidates) {
-            if (has_tradeoff(changes) || lab_.run(options_of(changes)) == nullptr) continue;
+            if (has_tradeoff(changes)) continue;
+            // Half of a fix can make a client retry for ever, and that rerun is given up.
+            const std::size_t skipped = lab_.skipped();
+            if (lab_.run(options_of(changes)) == nullptr && lab_.skipped() == skipped) continue;
             for (const Change& change : changes)
                 if (!std::ranges::contains(all, change)) all.push_back(change);
         }

@@ -301,7 +301,7 @@ std::vector<Remedy> consuming() {
          {{replace, application, R"(process."on.revoke")", "commit"}}},
         {"commit-after",
          skipped | reread,
-         "committed-early|not-committed",
+         "commits-first|committed-early|not-committed",
          {{require, application, "process", "*"},
           {require, consumer, "group.id", "*"},
           {require, application, commit_when, "|auto|before|stored|never"},

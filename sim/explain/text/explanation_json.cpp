@@ -48,9 +48,9 @@ Json json_of(const PlainAnswer& answer) {
     for (const PlainAnswer::Step& step : answer.steps)
         steps.push_back(
             {{"time_ns", step.time.ns}, {"text", step.text}, {"event", step.event.value}});
-    return {{"headline", answer.headline}, {"cause", answer.cause},   {"steps", std::move(steps)},
-            {"impact", answer.impact},     {"advice", answer.advice}, {"result", answer.result},
-            {"caveats", answer.caveats}};
+    return {{"headline", answer.headline}, {"cause", answer.cause},    {"steps", std::move(steps)},
+            {"impact", answer.impact},     {"advice", answer.advice},  {"result", answer.result},
+            {"cost", answer.cost},         {"caveats", answer.caveats}};
 }
 
 void add_experiments(const Explanation& explanation, Json& json) {

@@ -144,7 +144,7 @@ std::string to_text(const PlainAnswer& answer, std::string_view language, bool c
     if (answer.advice.empty()) return text;
     const std::string_view label = title::fix.in(language);
     text += "\n" + in_bold(label, color) + " " + wrapped(answer.advice, columns_of(label) + 1, 2);
-    for (const std::string* part : {&answer.result, &answer.caveats})
+    for (const std::string* part : {&answer.result, &answer.cost, &answer.caveats})
         if (!part->empty()) text += "  " + wrapped(*part, 2, 2);
     return text;
 }

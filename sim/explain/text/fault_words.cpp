@@ -67,8 +67,8 @@ constexpr ActionWords action_words[] = {
      msg("{first} is deleted below offset {second}")},
     {"reset-offsets", msg("an offset reset for group {first} in topic {second}"),
      msg("The offsets of {first} in {second} are reset")},
-    {"expire", msg("an immediate timeout for {target}"),
-     msg("A timeout expires early for {target}")},
+    {"expire", msg("an early session timeout for {target}"),
+     msg("The session of {target} times out")},
     {"set-quota", msg("a quota for {target}"), msg("A quota is set for {target}")},
     {"set-config", msg("a configuration change of {target}"),
      msg("The settings of {target} change")},
@@ -178,7 +178,7 @@ std::string parameter_of(const scenario::Action& action) {
     if (const auto* answer = std::get_if<scenario::Answer>(&action.what))
         return std::string(core::to_string(answer->error));
     if (const auto* skew = std::get_if<scenario::ClockSkew>(&action.what))
-        return scenario::to_string(skew->by);
+        return (skew->by.ns < 0 ? "−" : "") + duration_text(core::Duration{std::abs(skew->by.ns)});
     if (const auto* cpu = std::get_if<scenario::CpuSlow>(&action.what))
         return std::to_string(cpu->factor);
     if (const auto* disk = std::get_if<scenario::DiskSlow>(&action.what))
@@ -224,6 +224,12 @@ std::string Words::action(const trace::FaultFired& fired, const RoleHolders& hol
     if (move != nullptr && move->replicas.empty())
         return say(form == Form::noun ? msg("the cancellation of a reassignment of {target}")
                                       : msg("The reassignment of {target} is canceled"),
+                   {{"target", whom}});
+    if (const auto* expiry =
+            known != nullptr ? std::get_if<scenario::Expire>(&known->what) : nullptr;
+        expiry != nullptr && !expiry->transaction.empty())
+        return say(form == Form::noun ? msg("an early transaction timeout for {target}")
+                                      : msg("The transaction of {target} times out"),
                    {{"target", whom}});
     // In a clause, the verb separates the sides.
     if (form == Form::clause)

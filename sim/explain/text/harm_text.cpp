@@ -8,6 +8,7 @@
 #include "sim/tell/report/account_text.h"
 #include "sim/tell/report/check_words.h"
 #include "sim/tell/report/figure_text.h"
+#include "sim/tell/report/figure_words.h"
 #include "sim/tell/report/report_text.h"
 
 namespace brokerscope::sim::narrative {
@@ -72,6 +73,11 @@ constexpr std::pair<std::string_view, PluralMessage> counted_words[] = {
     {"waiting", msgs("{n} record still waiting", "{n} records still waiting")},
     {"unread", msgs("{n} record removed unread", "{n} records removed unread")},
 };
+
+/// A count has a plain name already.
+std::string name_of(const cause::Harm& harm, const Words& words) {
+    return harm.is_latency() ? figure_words(harm.name, words.language) : harm.name;
+}
 
 /// The side effect that a violation is about; empty if it has none, or it is not known.
 std::string_view effect_behind(const cause::Harm& harm, const CheckRow::Seen& seen,
@@ -200,7 +206,7 @@ std::string counted_text(const cause::Harm& harm, std::int64_t value, const Word
         if (name == harm.name) return with_count(words.say, counted, value);
     return words.say(
         harm.kind == cause::Harm::Kind::stall ? msg("a stall of {n} for {who}") : msg("{name} {n}"),
-        {{"n", amount_text(harm, value)}, {"name", harm.name}, {"who", harm.who}});
+        {{"n", amount_text(harm, value)}, {"name", name_of(harm, words)}, {"who", harm.who}});
 }
 
 std::string harm_text(const cause::Harm& harm, const cause::Outcome& outcome,
@@ -250,7 +256,8 @@ std::string harm_text(const cause::Harm& harm, const cause::Outcome& outcome,
     return words.say(
         harm.fails_run ? msg("{name} is {value}, but the scenario expects {expected}")
                        : msg("{name} is {value}"),
-        {{"name", harm.name + words.aside(harm.scope)},
+        {{"name", (harm.is_latency() ? words.say("The {}", name_of(harm, words)) : harm.name) +
+                      words.aside(harm.scope)},
          {"value", !value_of(harm, outcome)         ? words.say("not measured")
                    : metric != report.metrics.end() ? value_text(metric->first, harm.amount)
                                                     : amount_text(harm, harm.amount)},

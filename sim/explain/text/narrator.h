@@ -25,11 +25,13 @@ struct Narrator {
     std::vector<PlainAnswer::Step> plain_steps(const Analysis& found) const;
 
     // narrator_fix.cpp
-    /// Fills in the answer's advice, result, caveats and settings. Pre: there is a lab.
+    /// Fills in the answer's advice, result, cost, caveats and settings. Pre: there is a lab.
     void tell_fix(const Analysis& found, PlainAnswer& answer) const;
     /// `acks=all on shop`, or `the variant queue`.
     std::string change_text(const cause::Attempt& attempt, bool with_targets) const;
-    /// What the user must know before making the change.
+    /// Empty unless the change makes sends much slower.
+    std::string cost_text(const cause::Attempt& attempt) const;
+    /// What else the user must know before making the change.
     std::string caveats_text(const cause::Attempt& attempt) const;
     std::string new_harms_text(const cause::Attempt& attempt) const;
 

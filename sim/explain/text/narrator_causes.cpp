@@ -114,7 +114,7 @@ std::string cause_without_mechanism(const Narrator& tell, const Analysis& found)
          is_upgrade(fix->changes.front().settings.front())))
         return words.say("The cause is a known bug in Kafka.");
     if (!found.settings.empty())
-        return needs_sentence(tell, msg("It depends on {what}"), found.settings, {});
+        return needs_sentence(tell, msg("The cause is {what}"), found.settings, {});
     const cause::Faults& faults = found.has_causes ? found.causes.faults : found.history.faults;
     if (faults.empty() || tell.fault_text(faults.front()).empty())
         return words.say("The cause was not found.");
@@ -202,7 +202,9 @@ std::vector<Sentence> Narrator::reasons(const History& history) const {
         const auto [scope, key] = finding.mechanism->setting;
         const std::string value =
             key.empty() ? "" : value_at(run, settings, finding.moment, scope, key).value_or("");
+        const std::optional<RecordId> record = history.steps.at(finding.moment.place).record;
         Arguments arguments{
+            {"record", record ? to_string(*record, words.names) : words.say("a record")},
             {"node", run.text(event.node)},
             {"who", run.text(finding.moment.client)},
             {"setting", std::string(key) + (value.empty() ? "" : "=" + value)},
@@ -211,11 +213,15 @@ std::vector<Sentence> Narrator::reasons(const History& history) const {
             {"backlog",
              with_count(words.say, msgs("{n} other record", "{n} other records"), finding.count)},
             {"other", finding.other},
+            {"crashed", run.text(finding.crashed)},
             {"span", duration_text(finding.span)}};
         add_fields(event, words.names, arguments);
+        const Translatable& sentence = finding.crashed == trace::Name{}
+                                           ? finding.mechanism->sentence
+                                           : finding.mechanism->after_crash;
+        ASSERT(!sentence.english.empty());
         sentences.push_back(
-            {.text = words.sentence(words.say(finding.mechanism->sentence, arguments)),
-             .events = {event.id}});
+            {.text = words.sentence(words.say(sentence, arguments)), .events = {event.id}});
     }
     return sentences;
 }

@@ -58,7 +58,7 @@ std::string instructions(const Narrator& tell, const cause::Attempt& attempt) {
     std::string text;
     if (attempt.variant != nullptr) {
         words.append(
-            text, msg("Do as in {change} (\"{title}\")"),
+            text, msg("{title} ({change})"),
             {{"change", tell.change_text(attempt, true)},
              {"title",
               scenario::title_of(*attempt.variant, attempt.variant->variant).in(words.language)}});
@@ -141,8 +141,8 @@ std::string doubt_text(const Narrator& tell, const Analysis& found, const cause:
     const Promise& doubt = attempt.doubt;
     words.append(text,
                  doubt.given || doubt.because.empty()
-                     ? msg("Such harm is still possible")
-                     : msg("Such harm is still possible, because {reason}"),
+                     ? msg("Other faults can still cause this")
+                     : msg("Other faults can still cause this, because {reason}"),
                  {{"reason", doubt.because.empty() ? "" : in_words(doubt, words.language)}});
     const auto sure = std::ranges::find_if(found.fixes.attempts, [](const cause::Attempt& one) {
         return one.is_clean_fix() && one.is_guaranteed;
@@ -160,7 +160,8 @@ void tell_no_fix(const Narrator& tell, const Analysis& found, PlainAnswer& answe
                                     ? msg("None was found")
                                     : msg("None was found, but some reruns took too long"));
     const cause::Attempt* near = near_miss(found);
-    if (near == nullptr) return;
+    // A change to an application has no name that fits into this sentence.
+    if (near == nullptr || words_for(near->changes.front().remedy)) return;
     words.append(answer.caveats,
                  near->result == Result::avoids_fault
                      ? msg("With {change} it does not occur, but a fault then has no effect")
@@ -209,15 +210,17 @@ std::string Narrator::new_harms_text(const cause::Attempt& attempt) const {
     return words.list(harms);
 }
 
+std::string Narrator::cost_text(const cause::Attempt& attempt) const {
+    if (!attempt.cost || !attempt.cost->is_significant()) return {};
+    return words.say("Cost: a typical send takes {} instead of {}.",
+                     duration_text(attempt.cost->after), duration_text(attempt.cost->before));
+}
+
 std::string Narrator::caveats_text(const cause::Attempt& attempt) const {
     std::string text;
     if (!attempt.new_harms.empty())
         words.append(text, msg("But then the run has {harms}"),
                      {{"harms", new_harms_text(attempt)}});
-    if (attempt.cost && attempt.cost->is_significant())
-        words.append(text, msg("A typical send takes {after} instead of {before}"),
-                     {{"before", duration_text(attempt.cost->before)},
-                      {"after", duration_text(attempt.cost->after)}});
     const cause::Remedy* told = nullptr;
     for (const cause::Change& change : attempt.changes)
         if (std::exchange(told, change.remedy) != change.remedy && told != nullptr &&
@@ -233,6 +236,7 @@ void Narrator::tell_fix(const Analysis& found, PlainAnswer& answer) const {
     answer.result = result_text(words, found, *best);
     answer.settings = options_of(best->changes);
     if (best->variant != nullptr) answer.variant = best->variant->variant;
+    answer.cost = cost_text(*best);
     answer.caveats = caveats_text(*best);
     answer.outdates_expectations =
         best->variant == nullptr &&

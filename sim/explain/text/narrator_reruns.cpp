@@ -187,7 +187,7 @@ void Narrator::tell_reruns(const Analysis& found, Explanation& made) const {
              {"note",
               words.aside(attempt.result > cause::Attempt::Result::reduces ? row.note : "")}});
         if (attempt.result <= cause::Attempt::Result::reduces)
-            text = words.paragraph({text, caveats_text(attempt)});
+            text = words.paragraph({text, cost_text(attempt), caveats_text(attempt)});
         made.prevention.push_back({.text = std::move(text)});
     }
 }

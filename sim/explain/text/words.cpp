@@ -129,6 +129,8 @@ std::string step_time(core::Instant time) {
 }
 
 std::string duration_text(core::Duration duration) {
+    if (constexpr core::Duration day = core::seconds(86'400); duration >= day * 2)
+        return fmt::format("{} d", duration.ns / day.ns);
     if (duration >= core::seconds(600))
         return fmt::format("{} min", (duration + core::seconds(30)).ns / core::seconds(60).ns);
     return duration.ns == 0 ? "0 s" : value_text("_ns", duration.ns);

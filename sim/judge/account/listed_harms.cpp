@@ -158,10 +158,11 @@ private:
         add(harm);
     }
 
-    void add_late_effect(const CheckResult::Kind& kind, const CheckResult::Case& one) {
+    void add_late_effect(Check check, const CheckResult::Kind& kind, const CheckResult::Case& one) {
         Harm harm =
             harm_at(one.record, Kind::processed_late, one.event, {kind.partition, one.offset});
         if (!late_.emplace(one.record, one.event).second) return;
+        harm.check = check;
         harm.other = id_of(history_, one.other);
         harm.other_offset = one.other_offset;
         add(harm);
@@ -187,7 +188,7 @@ private:
             case Check::order_global:
                 // A repeat has its own mark, unless the scenario is about order.
                 if (!kind.follows || scenario::asks_for(listing_.run.scenario.expect, check))
-                    add_late_effect(kind, one);
+                    add_late_effect(check, kind, one);
                 return;
             case Check::dup_effect:
                 // Those of consumers come with their effects.

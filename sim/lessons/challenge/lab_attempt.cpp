@@ -53,11 +53,13 @@ bool has_time_of_a_click(const scenario::Trigger& trigger) {
     return on != nullptr && on->by > core::Duration{} && on->nth.matches.size() == 1;
 }
 
-bool is_offered(const scenario::Fault& action, core::Instant time, const Recording& run) {
+/// With `may_move_end`, the student may have dragged its end to any time.
+bool is_offered(const scenario::Fault& action, core::Instant time, const Recording& run,
+                bool may_move_end) {
     const auto matches = [&](const ActChoice& choice) {
         scenario::Fault same = action;
         same.action = choice.action;
-        same.end = choice.end;
+        if (!may_move_end) same.end = choice.end;
         return to_yaml(same) == to_yaml(action);
     };
     // Between two events of one instant, the toolbar can offer what it does at the start.
@@ -66,13 +68,13 @@ bool is_offered(const scenario::Fault& action, core::Instant time, const Recordi
 }
 
 /// Whether the screen offered each fault from number `first` on when it fired.
-bool were_offered(const Recording& run, std::size_t first) {
+bool were_offered(const Recording& run, std::size_t first, bool may_move_ends) {
     TraceReader reader(run.store());
     for (std::size_t place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         const auto* fired = std::get_if<trace::FaultFired>(&event.payload);
         if (fired != nullptr && std::cmp_greater_equal(fired->fault, first) &&
-            !is_offered(*run.scenario().fault(fired->fault), event.time, run))
+            !is_offered(*run.scenario().fault(fired->fault), event.time, run, may_move_ends))
             return false;
     }
     return true;
@@ -193,7 +195,7 @@ std::expected<Attempt, std::string> replay(const Lesson& lesson, const Try& task
     const auto run = Recording::make(*std::move(story), {}, [&] { return go_on(0); });
     if (run == nullptr || !run->complaint().empty())
         return std::unexpected(run == nullptr ? "" : run->complaint());
-    if (!were_offered(*run, own_faults)) return not_offered;
+    if (!were_offered(*run, own_faults, !lesson.lab)) return not_offered;
     Attempt attempt{judge(task, *run, own_faults, moves.settings.size()), run};
     if (task.search && attempt.judged.goal_holds)
         return add_search(std::move(attempt), *task.search, go_on);

@@ -33,6 +33,7 @@ constexpr std::pair<std::string_view, Translatable> goal_names[] = {
     {"sent", msg("Sent")},
     {"acked", msg("Acknowledged")},
     {"failed", msg("Failed and reported to the application")},
+    {"alarms", msg("Failures that the application saw")},
     {"polled", msg("Consumed")},
     {"processed", msg("Processed")},
     {"rebalances", msg("Rebalances")},
@@ -64,6 +65,7 @@ struct PlainGoal {
 };
 constexpr PlainGoal plain_goals[] = {
     {"failed", msg("no send fails"), msg("a send fails")},
+    {"alarms", msg("the application sees no failure"), msg("the application sees a failure")},
     {"rebalances", msg("the group does not rebalance"), msg("the group rebalances")},
     {check_name(Check::lost_acked), msg("no acknowledged record is lost"),
      msg("an acknowledged record is lost")},

@@ -164,6 +164,37 @@ void LessonController::repeat_attempt() {
     });
 }
 
+bool LessonController::may_move_ends() const {
+    return player_.challenge() != nullptr && !player_.lesson().lab;
+}
+
+void LessonController::move_end(std::span<const std::int32_t> faults, core::Duration length) {
+    if (!may_move_ends()) return;
+    const LessonHost::Run base = host_.playhead()->shared();
+    std::vector<scenario::Fault> edits = base->edits();
+    core::Instant start = host_.playhead()->time();
+    for (const std::int32_t number : faults) {
+        ASSERT(std::cmp_greater_equal(number, base->scenario().faults.size()),
+               "the lesson's own faults have no handle");
+        scenario::Fault& edit =
+            edits.at(static_cast<std::size_t>(number) - base->scenario().faults.size());
+        edit.end = scenario::Latency::constant(length);
+        start = std::min(start, std::get<scenario::AtInstant>(edit.trigger).at);
+    }
+    cancel_work();
+    host_.start_work([this, base, start, changed = std::move(edits)](const auto& report) {
+        auto made = Recording::make(base->scenario(), changed, [&] { return report(-1, {}); });
+        return [this, start, run = std::move(made)] {
+            if (!run->complaint().empty()) return host_.show_error({{{"en", run->complaint()}}});
+            is_steering_ = true;
+            host_.playhead()->seek(start);
+            host_.add_branch(run, false);
+            is_steering_ = false;
+            on_run_changed();
+        };
+    });
+}
+
 void LessonController::show_changed(const LessonHost::Run& run,
                                     const std::vector<std::string>& sets) {
     // Its past is another one too, so it is shown from the start.

@@ -62,6 +62,10 @@ public:
     void choose_settings(std::vector<std::string> sets);
     /// Runs the stored attempt again, with its settings and its actions.
     void repeat_attempt();
+    /// Whether the student's faults may end at any time. A lab is graded on the menus' lengths.
+    bool may_move_ends() const;
+    /// Runs the attempt again, with another length for the student's faults of these numbers.
+    void move_end(std::span<const std::int32_t> faults, core::Duration length);
     /// False if it has none, if the student has tried, or if it was shown already.
     bool show_solution();
     bool may_claim_impossible() const;

@@ -84,7 +84,7 @@ Motion::Pose Motion::pose_of(const Track& track) const {
             value_between(track.from.old_opacity, track.to.old_opacity, part)};
 }
 
-/// What has just left comes before what is still there, and a message counts once it has arrived.
+/// What has just left comes before what is still there.
 const Motion::Track* Motion::origin_of(const Sprite& sprite) const {
     const auto rank = [](const Track& one) {
         return std::tuple(one.absent == 0, one.absent, one.order);
@@ -92,8 +92,7 @@ const Motion::Track* Motion::origin_of(const Sprite& sprite) const {
     for (const std::uint64_t origin : sprite.origins) {
         const Track* best = nullptr;
         for (const auto& [id, one] : tracks_)
-            if ((one.absent > 0 || one.sprite.kind != Sprite::Kind::message) &&
-                std::ranges::count(one.sprite.offers, origin) > 0 &&
+            if (std::ranges::count(one.sprite.offers, origin) > 0 &&
                 (best == nullptr || rank(one) < rank(*best)))
                 best = &one;
         if (best != nullptr) return best;
@@ -105,7 +104,9 @@ Motion::Track Motion::start(const Sprite& sprite, std::vector<std::uint64_t>& re
     const Track* origin = has_begun_ ? origin_of(sprite) : nullptr;
     if (origin != nullptr && origin->absent > 0) {
         replaced.push_back(origin->sprite.id);
-        return *origin;
+        if (!origin->look.items.empty()) return *origin;
+        // A message has brought it there.
+        return {.sprite = sprite, .from = {origin->sprite.rect}, .to = {origin->sprite.rect}};
     }
     Pose pose{sprite.rect, has_begun_ && sprite.kind != Sprite::Kind::frame ? 0.0 : 1.0};
     if (origin != nullptr)
@@ -114,15 +115,14 @@ Motion::Track Motion::start(const Sprite& sprite, std::vector<std::uint64_t>& re
 }
 
 void Motion::step(Track& track, double step_max) {
-    const bool is_message = track.sprite.kind == Sprite::Kind::message;
     const double way = way_length(track.from.rect, track.sprite.rect);
-    // A message has its own pace, which it keeps up with. Anything else slows down as it arrives.
-    const double wanted = is_message ? way : std::max(way * approach_share, step_min);
-    track.step = std::min({way, wanted, step_max, track.step + (step_max / (is_message ? 2 : 8))});
+    // It slows down as it arrives.
+    const double wanted = std::max(way * approach_share, step_min);
+    track.step = std::min({way, wanted, step_max, track.step + (step_max / 8)});
     track.to.rect =
         rect_between(track.from.rect, track.sprite.rect, way > 0 ? track.step / way : 1);
-    const bool fades = track.absent > 0 && (!is_message || way <= step_max);
-    track.to.opacity = std::clamp(track.from.opacity + (fades ? -fade_step : fade_step), 0.0, 1.0);
+    track.to.opacity =
+        std::clamp(track.from.opacity + (track.absent > 0 ? -fade_step : fade_step), 0.0, 1.0);
     track.to.old_opacity = std::max(track.from.old_opacity - old_look_step, 0.0);
 }
 
@@ -131,7 +131,7 @@ void Motion::beat(DrawList still) {
     std::vector<Look> looks(still.sprites.size());
     for (Item& item : still.items)
         if (const auto own = static_cast<std::size_t>(item.sprite);
-            item.sprite >= 0 && still.sprites[own].kind != Sprite::Kind::frame)
+            item.sprite >= 0 && still.sprites[own].kind == Sprite::Kind::token)
             looks[own].items.push_back(std::move(item));
     for (auto& [id, track] : tracks_) {
         track.from = pose_of(track);
@@ -143,10 +143,12 @@ void Motion::beat(DrawList still) {
     Tracks started;
     std::vector<std::uint64_t> replaced;
     for (const Sprite& sprite : still.sprites)
-        if (!tracks_.contains(sprite.id)) started.emplace(sprite.id, start(sprite, replaced));
+        if (sprite.kind != Sprite::Kind::message && !tracks_.contains(sprite.id))
+            started.emplace(sprite.id, start(sprite, replaced));
     for (const std::uint64_t id : replaced) tracks_.erase(id);
     tracks_.merge(started);
     for (std::size_t i = 0; i < still.sprites.size(); ++i) {
+        if (still.sprites[i].kind == Sprite::Kind::message) continue;
         Track& track = tracks_.at(still.sprites[i].id);
         if (!track.look.items.empty() &&
             !std::ranges::equal(track.look.items, looks[i].items, look_alike)) {
@@ -215,6 +217,16 @@ void Motion::add_token(std::vector<Item>& items, const Track& track) const {
     }
 }
 
+/// Where a message has brought this new sprite since the last beat; null: none has.
+const Motion::Track* Motion::landing_of(const Sprite& sprite, const DrawList& still) const {
+    for (const auto& [id, one] : tracks_)
+        if (one.look.items.empty() && !sprite.origins.empty() &&
+            std::ranges::contains(one.sprite.offers, sprite.origins.front()) &&
+            !std::ranges::contains(still.sprites, id, &Sprite::id))
+            return &one;
+    return nullptr;
+}
+
 DrawList Motion::frame(DrawList still, std::uint64_t setup) {
     if (std::tie(setup, still.size, still.ground) != std::tie(setup_, size_, ground_)) cut();
     std::tie(setup_, size_, ground_) = std::tie(setup, still.size, still.ground);
@@ -238,9 +250,16 @@ DrawList Motion::frame(DrawList still, std::uint64_t setup) {
             if (known != tracks_.end())
                 move_with_frame(item, sprite.rect, pose_of(known->second).rect);
             items.push_back(std::move(item));
-        } else if (known != tracks_.end() && sprite.kind == Sprite::Kind::token &&
-                   known->second.step == 0 && drawn.insert(sprite.id).second) {
-            add_token(items, known->second);
+        } else if (sprite.kind == Sprite::Kind::message) {
+            items.push_back(std::move(item));
+            continue;
+        } else if (known != tracks_.end()) {
+            if (known->second.step == 0 && drawn.insert(sprite.id).second)
+                add_token(items, known->second);
+        } else if (const Track* landing = landing_of(sprite, still)) {
+            const Point at = landing->sprite.rect.centre();
+            shift(item, at.x - sprite.rect.centre().x, at.y - sprite.rect.centre().y);
+            items.push_back(std::move(item));
         }
         top = items.size();
     }
@@ -258,7 +277,8 @@ DrawList Motion::frame(DrawList still, std::uint64_t setup) {
 
     for (Item& item : items) item.sprite = -1;
     still.items = std::move(items);
-    still.sprites.clear();
+    std::erase_if(still.sprites,
+                  [](const Sprite& one) { return one.kind != Sprite::Kind::message; });
     for (const auto& [id, track] : tracks_)
         if (const Pose pose = pose_of(track); pose.opacity > 0)
             still.sprites.push_back(

@@ -1,7 +1,8 @@
 #pragma once
-// Turns still pictures into motion. Twenty times in a second of the screen, on a beat, it is given
-// the still of that moment. Each sprite then takes one step toward its place in that still, and the
-// frames between two beats show it on its way.
+// Turns still pictures into motion. A message needs no help: each still has it where the events put
+// it, on its trail. The rest only changes places, as when a log scrolls. For that, Motion is given
+// the still of a beat twenty times in a second of the screen. Each sprite then takes one step
+// toward its place in that still, and the frames between two beats show it on its way.
 //
 // Whoever plays a run stops its clock exactly on each beat. So a frame depends on the moment that
 // it shows, and not on the frame rate, or on where playing began once that is two seconds ago.
@@ -18,7 +19,7 @@ namespace brokerscope::sim::scene {
 class Motion {
 public:
     static constexpr double beat_seconds = 0.05;
-    /// Nothing moves faster than this many lengths of the picture's longer side in a second.
+    /// Only a message moves faster than this many lengths of the picture's longer side in a second.
     static constexpr double speed_max = 1;
 
     /// `still` with every sprite where it is now. Its entities keep the places where they come to
@@ -66,6 +67,7 @@ private:
     Track start(const Sprite& sprite, std::vector<std::uint64_t>& replaced) const;
     static void step(Track& track, double step_max);
     static bool is_at_rest(const Track& track);
+    const Track* landing_of(const Sprite& sprite, const DrawList& still) const;
     void add_token(std::vector<Item>& items, const Track& track) const;
 
     Tracks tracks_;

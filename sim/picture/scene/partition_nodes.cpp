@@ -1,5 +1,7 @@
 #include "sim/picture/scene/partition_nodes.h"
 
+#include "sim/scenario/transactions.h"
+
 #include "sim/scenario/format/forms.h"
 
 #include <algorithm>
@@ -62,6 +64,12 @@ std::vector<trace::Partition> partitions_in_order(const Moment& moment) {
         return std::tuple(at - topics.begin(), name, partition.index);
     });
     return found;
+}
+
+bool waits_for_acks(const scenario::Scenario& scenario, std::string_view client) {
+    const scenario::Client* known = scenario.client(client);
+    const scenario::Settings* own = known != nullptr ? producer_settings_of(*known) : nullptr;
+    return own == nullptr || !own->contains("acks") || own->at("acks") != "0";
 }
 
 }  // namespace brokerscope::sim::scene

@@ -20,4 +20,7 @@ bool uses_topic(const scenario::Client& client, std::string_view topic);
 /// partition now.
 std::vector<trace::Name> nodes_of(std::string_view partition, const Moment& moment);
 
+/// False for a producer with acks=0, whose sends succeed without any response.
+bool waits_for_acks(const scenario::Scenario& scenario, std::string_view client);
+
 }  // namespace brokerscope::sim::scene

@@ -18,9 +18,8 @@ double Marks::width_of(const Button& button) const {
            (button.icon != Icon::none ? icon_size + icon_gap : 0) + 22;
 }
 
-void Marks::button(Rect rect, Button button) {
+void Marks::button(Rect rect, const Button& button) {
     using Look = Button::Look;
-    if (is_refused && is_refused(button.id)) button.is_enabled = false;
     sketch.begin(scene::EntityKind::button, "button:" + button.id, rect,
                  button.name.empty() ? button.text : button.name,
                  !button.is_enabled            ? say("not available now")

@@ -57,9 +57,8 @@ private:
     void write_loop() {
         const bool has_group = !spec_.group().empty();
         const auto is = [&](When when) { return has_group && commit_.when == when; };
-        const auto limit = spec_.config.find("max.poll.records");
-        const bool is_one_by_one = (limit != spec_.config.end() && limit->second == "1") ||
-                                   (is(When::after) && commit_.every == 1);
+        const bool is_one_by_one =
+            polls_one_record(spec_) || (is(When::after) && commit_.every == 1);
         const std::size_t depth = is_one_by_one ? 1 : 0;
         const std::string last = is_one_by_one ? item_ : "last";
         add(0, is_one_by_one ? fmt::format("for {} in poll():", item_)
@@ -102,9 +101,15 @@ private:
     void place_at(std::size_t line, bool is_past, std::string status) {
         code_.current = line;
         code_.is_past_current = is_past;
-        code_.status = !code_.has_stopped ? std::move(status)
-                       : is_past          ? source_.say("Stopped after this line")
-                                          : source_.say("Stopped during this line");
+        code_.status = code_.has_stopped ? stop_text(line, is_past) : std::move(status);
+    }
+
+    /// Whether the commit comes before or after that place decides what is repeated or skipped.
+    std::string stop_text(std::size_t line, bool is_past) const {
+        if (!commit_line_ || line == 0) return source_.say("Stopped here");
+        if (line < *commit_line_) return source_.say("Stopped here, before the commit");
+        return line == *commit_line_ && !is_past ? source_.say("Stopped during the commit")
+                                                 : source_.say("Stopped here, after the commit");
     }
 
     void find_place() {
@@ -132,6 +137,9 @@ private:
             has_more = has_more || one.gone > now;
             if (one.taken <= now && (latest == nullptr || one.taken > latest->taken)) latest = &one;
         }
+        if (source_.emphasis.is_opening() && !code_.has_stopped && latest != nullptr &&
+            !source_.emphasis.records.contains(latest->delivery.record))
+            return;
         const std::string label = latest != nullptr ? source_.label(latest->delivery.record) : "";
         if (latest != nullptr && latest->gone > now)
             return place_at(work_line_, false, source_.say("Working on {}", label));
@@ -177,6 +185,11 @@ std::string statement_of(const scenario::Send& send, const std::string& item) {
 double Code::height() const {
     return 8 + code_line * static_cast<double>(lines.size()) +
            (status.empty() ? 2 : code_status_line);
+}
+
+bool polls_one_record(const scenario::ConsumerSpec& spec) {
+    const auto limit = spec.config.find("max.poll.records");
+    return limit != spec.config.end() && limit->second == "1";
 }
 
 std::optional<Code> consumer_code(const Source& source, const std::string& node) {
@@ -226,11 +239,17 @@ std::vector<std::string> producer_settings(const Source& source, const std::stri
 
 void draw_code(Pad& pad, const Code& code, Rect area) {
     ASSERT(code.current.value_or(0) < code.lines.size());
+    // Where a process has stopped, the status stands between the lines. Swap needs its usual place.
+    const bool has_swap = code.may_swap && !pad.source.emphasis.is_aiming;
+    const bool has_break = code.has_stopped && code.current && !code.may_swap;
+    const double gap = has_break ? code_status_line : 0;
+    const std::size_t done = code.current.value_or(0) + (code.is_past_current ? 1 : 0);
     const Rect sheet{area.x - 5, area.y, area.width + 10,
-                     6 + code_line * static_cast<double>(code.lines.size())};
+                     6 + code_line * static_cast<double>(code.lines.size()) + gap};
     const auto row = [&](std::size_t line) {
-        return Rect{area.x, area.y + 3 + code_line * static_cast<double>(line), area.width,
-                    code_line};
+        return Rect{area.x,
+                    area.y + 3 + code_line * static_cast<double>(line) + (line >= done ? gap : 0),
+                    area.width, code_line};
     };
     TextStyle style = pad.plain(16);
     style.face = scene::Face::mono;
@@ -243,7 +262,11 @@ void draw_code(Pad& pad, const Code& code, Rect area) {
         pad.begin(EntityKind::mark, "mark:code:" + code.node, sheet,
                   pad.say("code of {}", code.node), state);
     pad.sketch.box(sheet, 7, {pad.theme.panel}, {pad.theme.edge, 1});
-    if (code.current) {
+    if (has_break) {
+        const Rect line{area.x - 2, row(done).y - gap + 2, area.width + 4, gap - 4};
+        pad.sketch.box(line, 6, {pad.theme.attention_tint}, {pad.theme.attention, 2});
+        pad.write({line.x + 5, line.y, line.width - 8, line.height}, {code.status}, pad.bold(15));
+    } else if (code.current) {
         const Rect line = row(*code.current);
         pad.sketch.box({line.x - 3, line.y, line.width + 6, line.height}, 5,
                        {pad.theme.attention_tint});
@@ -255,13 +278,14 @@ void draw_code(Pad& pad, const Code& code, Rect area) {
         // A painter may drop leading spaces, so the indent is a position.
         const std::size_t spaces = code.lines[i].find_first_not_of(' ');
         const double indent = text_width(code.lines[i].substr(0, spaces), style);
+        if (has_break && i >= done) style.colour = pad.theme.quiet;
         pad.write({area.x + indent, row(i).y, area.width - indent, code_line},
                   {code.lines[i].substr(spaces)}, style);
     }
     pad.sketch.end();
 
     Rect foot{area.x, sheet.bottom() + 3, area.width, code_status_line - 4};
-    if (code.may_swap && !pad.source.emphasis.is_aiming) {
+    if (has_swap) {
         const Button swap{.id = "swap:" + code.node,
                           .text = pad.say("Swap"),
                           .look = Button::Look::dark,
@@ -270,7 +294,7 @@ void draw_code(Pad& pad, const Code& code, Rect area) {
         pad.button({foot.right() + 5 - width, foot.y, width, foot.height}, swap);
         foot.width -= width;
     }
-    if (!code.status.empty()) pad.write(foot, {code.status}, pad.bold(14));
+    if (!code.status.empty() && !has_break) pad.write(foot, {code.status}, pad.bold(14));
 }
 
 }  // namespace brokerscope::sim::stage

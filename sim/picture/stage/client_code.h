@@ -32,4 +32,6 @@ std::vector<std::string> producer_settings(const Source& source, const std::stri
 /// Entities: `mark:code:NODE`, and `button:swap:NODE` if the work and the commit may be swapped.
 void draw_code(Pad& pad, const Code& code, Rect area);
 
+bool polls_one_record(const scenario::ConsumerSpec& spec);
+
 }  // namespace brokerscope::sim::stage

@@ -44,6 +44,8 @@ double draw_tool_buttons(Pad& pad, Rect line, double width, const Options& optio
         for (Button& button : buttons) button.icon = Icon::none;
     // A challenge names its tools, so they take the room of the counts first.
     const double most = options.tools ? line.width : width;
+    if (options.tools && total() > most)
+        std::erase_if(buttons, [](const Button& one) { return one.id == "layers"; });
     if (std::ranges::contains(tools, Tool::other))
         for (auto last = std::ssize(tools) - 2; last > 0 && total() > most; --last)
             buttons.erase(buttons.begin() + last);
@@ -121,7 +123,15 @@ struct LessonCount {
     std::optional<HarmSign> sign = {};
 };
 
-std::vector<LessonCount> lesson_counts(const Pad& pad, const HarmCounts& harm) {
+/// Records of different keys count only in a run that asks for one order of all records.
+bool is_only_global(const std::vector<const Harm*>& harms) {
+    return std::ranges::all_of(harms, [](const Harm* one) {
+        return !one->is_reordering() || one->check == Check::order_global;
+    });
+}
+
+std::vector<LessonCount> lesson_counts(const Pad& pad, HarmCounts harm) {
+    if (harm.out_of_order > 0) harm.outdated = 0;  // it only follows from that
     std::int64_t acked = 0;
     std::int64_t waiting = 0;
     for (const ProducerView& producer : pad.source.view.producers()) {
@@ -143,6 +153,8 @@ std::vector<LessonCount> lesson_counts(const Pad& pad, const HarmCounts& harm) {
                                       {HarmSign::out_of_order, harm.out_of_order}})
         counts.push_back({fmt::format("{} {}", count, pad.harm_word(sign)), count,
                           count > 0 ? std::optional(sign) : std::nullopt});
+    if (harm.out_of_order > 0 && is_only_global(pad.source.harms))
+        counts.back().text = pad.say("{} out of global order", harm.out_of_order);
     return counts;
 }
 

@@ -66,6 +66,7 @@ std::optional<Rect> Marks::free_place(Rect wanted, double reach) const {
         return std::ranges::none_of(near, [&](Rect one) { return one.intersects(place); });
     };
     if (is_free(wanted)) return wanted;
+    if (reach <= 0) return std::nullopt;
     std::ranges::copy_if(labels, std::back_inserter(near), is_near);
     // The nearest free place touches an obstacle on each axis along which it has moved.
     std::vector<double> lefts{wanted.x};

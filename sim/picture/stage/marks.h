@@ -8,7 +8,6 @@
 #include "sim/picture/scene/drawing/icons.h"
 #include "sim/picture/scene/drawing/text_metrics.h"
 
-#include <functional>
 #include <initializer_list>
 #include <optional>
 #include <string>
@@ -87,7 +86,7 @@ struct Marks {
 
     double width_of(const Button& button) const;
     /// A control that would be refused is drawn faint. It still takes a press, and says why.
-    void button(Rect rect, Button button);
+    void button(Rect rect, const Button& button);
     /// Buttons that share the width of `rect`.
     void button_row(Rect rect, const std::vector<Button>& buttons);
     /// Wraps `text` to the width of `area`, from its top. Returns the bottom of the last line.
@@ -101,8 +100,7 @@ struct Marks {
     const scene::Theme& theme;
     std::string_view language;
     Speech say{language};
-    std::function<bool(std::string_view id)> is_refused;  ///< of a button; may be empty
-    std::vector<Rect> uncovered;                          ///< names, pills and messages
+    std::vector<Rect> uncovered;  ///< names, pills and messages
     /// Those of records. A message may pass over one, but does not step aside onto it.
     std::vector<Rect> labels;
 };

@@ -76,6 +76,9 @@ private:
     std::uint32_t bits_ = 0;
 };
 
+/// Of the run while its picture is on the screen.
+enum class Pace : std::uint8_t { still, playing, skipping };
+
 struct Options {
     /// Both change the layers that suit the run.
     Layers shown = {};
@@ -98,12 +101,14 @@ struct Options {
     /// Of the open problem. The latest is the caption while the run plays. With any, the problem is
     /// the picture's subject, and its cards are as large as they can be.
     std::vector<std::pair<core::trace::EventId, std::string>> steps = {};
+    std::uint64_t steps_run = 0;          ///< the trace hash of the run that has those steps
     std::set<std::string> subjects = {};  ///< the nodes and partitions that those steps are about
     bool offers_layers = true;
     /// Of a fault that a tool starts. Nothing: it lasts until the run comes to rest.
     std::optional<core::Duration> fault_length = {};
     bool folds_controllers = false;  ///< unless something is wrong with one
     bool is_at_rest = false;  ///< it has not played yet, so a box need not keep room for records
+    Pace pace = Pace::still;
     std::shared_ptr<const Live> live = {};  ///< only in the sandbox
     bool may_swap = false;  ///< a consumer's code has a button that swaps its work and its commit
 

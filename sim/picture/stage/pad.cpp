@@ -171,9 +171,10 @@ void Pad::card_face(Rect rect, const Card& card) {
         write({rect.x + 1, middle - 19, rect.width - 2, 20},
               {source.label(card.shown_as.value_or(card.record))}, text);
     }
-    if (key != nullptr && !is_faded)
+    // The first colors are also those of a group's first members.
+    if (constexpr std::size_t member_colors = 2; key != nullptr && !is_faded)
         sketch.box({rect.x, rect.bottom() - 4, rect.width, 5}, 1,
-                   {scene::series_color(key->number)}, {theme.panel, 0.8});
+                   {scene::series_color(key->number + member_colors)}, {theme.panel, 0.8});
     if (source.is_tombstone(card.record)) scene::draw_tombstone(sketch, rect, theme, 1.5);
     if (card.sign && !is_faded)
         scene::draw_harm_sign(sketch, {rect.right() - 4, rect.bottom() - 2},

@@ -1,5 +1,6 @@
 // Messages in flight: records are cards, and other messages are pills. See routes.h.
 
+#include "sim/picture/scene/drawing/text_metrics.h"
 #include "sim/picture/scene/way.h"
 #include "sim/picture/stage/routes.h"
 
@@ -8,21 +9,23 @@ namespace {
 
 /// More would hide the board.
 constexpr std::size_t parcels_max = 24;
-/// Farther from its way, a message would seem to be on another.
-constexpr double aside_max = 48;
+/// Farther from its message, a tag would seem to be about another.
+constexpr double aside_max = 60;
 
 /// A message with records of several partitions is several parcels.
 struct Parcel {
-    const MessageView* view = nullptr;
+    MessageView view;
     const Cargo* cargo = nullptr;
     bool is_dropped = false;
+    bool has_arrived = false;  ///< its records wait for their turn
     bool is_dot = false;
-    Path path;
+    Path path = {};
     double length = 0;
+    double last = 0;  ///< the distance at which it arrives
     double distance = 0;
     bool is_blocked = false;  ///< its link is cut
 
-    const trace::Message& message() const { return view->message; }
+    const trace::Message& message() const { return view.message; }
     bool is_stopped() const { return is_dropped || is_blocked; }
     bool is_request() const { return message().kind == trace::Kind::request; }
     /// Empty unless it is the response of a broker that has rejected its records.
@@ -50,6 +53,14 @@ bool is_routine(const Source& source, const trace::Message& message) {
            api == broker_registration;
 }
 
+/// The part of a text's place that its letters take.
+Rect ink_of(const scene::Item& text) {
+    const double width = text_width(text.text, text.style);
+    const double before = (text.rect.width - width) * std::to_underlying(text.style.align) / 2;
+    return {text.rect.x + before, text.rect.centre().y - (text.style.size / 2), width,
+            text.style.size};
+}
+
 class Parcels {
 public:
     Parcels(Pad& pad, const Router& router, Rect area, bool has_cards)
@@ -59,6 +70,7 @@ public:
                                                  &History::LostMessage::time);
              one != lost.end() && one->event <= source_.now(); ++one)
             add(one->message, one->time, true);
+        if (has_cards && !source_.emphasis.is_at_rest) add_waiting();
         std::vector<const MessageView*> flying;
         for (const MessageView& message : source_.view.in_flight()) flying.push_back(&message);
         std::ranges::sort(flying, {}, &MessageView::sent_event);
@@ -68,7 +80,7 @@ public:
 
     void draw() {
         for (const Parcel& parcel : parcels_)
-            if (!parcel.is_dot) draw_trail(parcel);
+            if (!parcel.is_dot && !parcel.has_arrived) draw_trail(parcel);
         for (const bool dots : {true, false})
             for (const Parcel& parcel : parcels_)
                 if (parcel.is_dot == dots) draw(parcel);
@@ -84,26 +96,7 @@ private:
             if (is_dot && cargo == nullptr && !is_dropped && is_routine(source_, head) &&
                 !source_.emphasis.tool && !source_.shows(Layer::polling))
                 return;
-            std::size_t& count = is_dot ? dots_ : others_;
-            const double part = count < parcels_max ? source_.progress(message, when) : -1;
-            const Path corners =
-                part < 0 ? Path{} : router_(source_.text(head.from), source_.text(head.to), cargo);
-            if (corners.empty()) return;
-            ++count;
-            Parcel parcel{&message, cargo, is_dropped, is_dot, rounded(corners)};
-            parcel.length = scene::length_of(parcel.path);
-            parcel.is_blocked =
-                source_.barriers != nullptr &&
-                source_.barriers->between(source_.text(head.from), source_.text(head.to)) ==
-                    scene::Barrier::cut;
-            // It starts and ends next to its nodes, and not on them.
-            const double margin = std::min(is_dot                 ? 5.0
-                                           : parcel.has_records() ? 18.0
-                                                                  : 28.0,
-                                           parcel.length / 2);
-            parcel.distance = margin + (parcel.length - 2 * margin) *
-                                           (is_dropped ? std::clamp(part, 0.2, 0.8) : part);
-            parcels_.push_back(std::move(parcel));
+            place({message, cargo, is_dropped, false, is_dot}, source_.progress(message, when));
         };
         if (const auto all = source_.history.cargo.find(head.message);
             all != source_.history.cargo.end()) {
@@ -117,12 +110,75 @@ private:
         if (is_commit || is_poll || pad_.shows(Layer::requests)) add_part(nullptr);
     }
 
+    /// Whether the records of `arrival` are still at the door of the node that they have reached.
+    bool waits(const History::Arrival& arrival, const Cargo& cargo) const {
+        const trace::Message& head = arrival.message;
+        const NodeView* node = source_.view.node(head.to);
+        if (arrival.gone <= source_.now() || scene::is_down(node) ||
+            (node->state == ProcessState::up && node->since > arrival.time))
+            return false;
+        if (head.kind == trace::Kind::request) {
+            const ProducerView* producer = source_.producer(source_.text(head.from));
+            return producer != nullptr &&
+                   std::ranges::contains(buffered_records(*producer), cargo.records.front());
+        }
+        const auto* reset =
+            source_.history.fetch_resets.latest({head.to, cargo.partition}, source_.now());
+        return (reset == nullptr || reset->event < arrival.event) &&
+               std::ranges::any_of(source_.view.consumed(), [&](const ConsumedView& read) {
+                   return read.node == head.to && read.partition == cargo.partition &&
+                          read.position && read.position <= cargo.offset;
+               });
+    }
+
+    void add_waiting() {
+        const std::vector<History::Arrival>& all = source_.history.arrivals;
+        const std::span past(all.begin(), std::ranges::upper_bound(all, source_.now(), {},
+                                                                   &History::Arrival::event));
+        for (const History::Arrival& one : past.last(std::min(past.size(), 2 * parcels_max)))
+            if (const Cargo& cargo = source_.history.cargo.at(one.message.message).at(one.cargo);
+                waits(one, cargo))
+                place({.view = {one.message}, .cargo = &cargo, .has_arrived = true}, 1);
+    }
+
+    /// It has `part` of its way behind it. Negative: it is not drawn.
+    void place(Parcel parcel, double part) {
+        const std::string from = source_.text(parcel.message().from);
+        const std::string to = source_.text(parcel.message().to);
+        parcel.is_blocked = !parcel.has_arrived && source_.barriers != nullptr &&
+                            source_.barriers->between(from, to) == scene::Barrier::cut;
+        // Traffic that is too fast to follow would only flicker.
+        const bool stands_still = parcel.is_stopped() || parcel.view.held_by >= 0 ||
+                                  (parcel.has_arrived && parcel.is_request());
+        const bool is_blur = source_.pace == Pace::skipping && !stands_still;
+        std::size_t& count = parcel.is_dot ? dots_ : others_;
+        if (part < 0 || count == parcels_max || is_blur) return;
+        const Path corners = router_(from, to, parcel.cargo);
+        if (corners.empty()) return;
+        ++count;
+        parcel.path = rounded(corners);
+        parcel.length = scene::length_of(parcel.path);
+        // It starts and ends next to its nodes, but a record goes on to its place in a log.
+        const double margin = std::min(parcel.is_dot          ? 5.0
+                                       : parcel.has_records() ? 18.0
+                                                              : 28.0,
+                                       parcel.length / 2);
+        const bool lands =
+            has_cards_ && parcel.has_records() && std::ranges::contains(source_.cast.brokers, to);
+        parcel.last = parcel.length - (lands ? 0 : margin);
+        parcel.distance = margin + (parcel.last - margin) *
+                                       (parcel.is_dropped ? std::clamp(part, 0.2, 0.8) : part);
+        parcels_.push_back(std::move(parcel));
+    }
+
     /// Those on the same way follow each other.
     void spread() {
-        std::map<std::pair<trace::Name, trace::Name>, std::vector<Parcel*>> ways;
+        std::map<std::tuple<trace::Name, trace::Name, trace::Partition>, std::vector<Parcel*>> ways;
         for (Parcel& parcel : parcels_)
             if (!parcel.is_dot)
-                ways[{parcel.message().from, parcel.message().to}].push_back(&parcel);
+                ways[{parcel.message().from, parcel.message().to,
+                      parcel.cargo != nullptr ? parcel.cargo->partition : trace::Partition{}}]
+                    .push_back(&parcel);
         for (const auto& [ends, same] : ways) {
             auto behind = static_cast<double>(same.size() - 1);
             const double gap =
@@ -176,14 +232,18 @@ private:
     void begin(const Parcel& parcel, Rect rect) {
         const trace::Message& head = parcel.message();
         if (source_.is_live) return;
+        if (parcel.has_arrived)
+            return pad_.begin(EntityKind::mark, fmt::format("mark:arrived:{}", head.message.value),
+                              rect, words_of(parcel),
+                              pad_.say("waiting at {}", source_.text(head.to)));
         if (const auto known = entities_.find(head.message); known != entities_.end())
             return pad_.sketch.belong(known->second);
         std::string name = pad_.say(parcel.is_request() ? msg("{} request from {} to {}")
                                                         : msg("{} response from {} to {}"),
                                     api_of(head), source_.text(head.from), source_.text(head.to));
-        std::string state = parcel.is_dropped           ? pad_.say("lost here")
-                            : parcel.view->held_by >= 0 ? pad_.say("held")
-                                                        : pad_.say("in flight");
+        std::string state = parcel.is_dropped          ? pad_.say("lost here")
+                            : parcel.view.held_by >= 0 ? pad_.say("held")
+                                                       : pad_.say("in flight");
         if (const Cargo* cargo = parcel.cargo) {
             name += fmt::format(" ({})", words_of(parcel));
             state += pad_.say(", records: {}", cargo->count);
@@ -200,24 +260,55 @@ private:
                 at.y - size.height / 2, size.width, size.height};
     }
 
-    /// A record leaves from its card on the sender, and becomes its card on the receiver.
     scene::Sprite sprite_of(const Parcel& parcel, Rect rect) const {
-        const trace::Message& head = parcel.message();
-        const Cargo* cargo = parcel.cargo;
-        scene::Sprite sprite{
-            scene::Sprite::Kind::message,
-            sprite_id("message", head.message.value,
-                      cargo != nullptr ? source_.text(cargo->partition) : std::string()),
-            rect};
-        if (!parcel.has_records()) return sprite;
-        sprite.origins = {pad_.record_at(source_.text(head.from), cargo->records.front())};
-        if (parcel.is_stopped()) return sprite;
-        const std::string to = source_.text(head.to);
-        for (const RecordId record : cargo->records)
-            sprite.offers.push_back(pad_.record_at(to, record));
-        if (cargo->count > std::ssize(cargo->records))
-            sprite.offers.push_back(pad_.record_at(to, std::nullopt));
-        return sprite;
+        return {scene::Sprite::Kind::message,
+                sprite_id("message", parcel.message().message.value,
+                          parcel.cargo != nullptr ? source_.text(parcel.cargo->partition) : ""),
+                rect};
+    }
+
+    /// The receiver's cards of these records start where the message ends.
+    void mark_landing(const Parcel& parcel, Size size) {
+        scene::Sprite landing =
+            sprite_of(parcel, around(scene::walk(parcel.path, parcel.last).at, size));
+        landing.kind = scene::Sprite::Kind::token;
+        landing.id = sprite_id("landing", landing.id);
+        const std::string to = source_.text(parcel.message().to);
+        for (const RecordId record : parcel.cargo->records)
+            landing.offers.push_back(pad_.record_at(to, record));
+        if (parcel.cargo->count > std::ssize(parcel.cargo->records))
+            landing.offers.push_back(pad_.record_at(to, std::nullopt));
+        const scene::SpriteScope unseen(pad_.sketch, std::move(landing));
+    }
+
+    bool covers_card(Rect rect) const {
+        return std::ranges::any_of(pad_.list.entities, [&](const scene::Entity& one) {
+            return one.kind == EntityKind::record && rect.contains(one.bounds.centre());
+        });
+    }
+
+    bool covers_text(Rect rect) const {
+        return std::ranges::any_of(pad_.list.items, [&](const scene::Item& item) {
+            return !item.text.empty() && item.rect.intersects(rect) &&
+                   ink_of(item).intersects(rect);
+        });
+    }
+
+    /// In a still, it moves along its trail until it covers no name, card or other message. One
+    /// that waits stays there for long, so it covers no text at all.
+    std::optional<Rect> place_on_trail(const Parcel& parcel, Size size) const {
+        constexpr double step = 6;
+        for (int steps = 0; steps * step <= parcel.length; ++steps)
+            for (const double distance :
+                 {parcel.distance - (steps * step), parcel.distance + (steps * step)}) {
+                if (distance < 0 || distance > parcel.length) continue;
+                const Rect rect = around(scene::walk(parcel.path, distance).at, size);
+                if (source_.pace != Pace::still ||
+                    (pad_.free_place(rect, 0) && !covers_card(rect) &&
+                     !(parcel.has_arrived && covers_text(rect))))
+                    return rect;
+            }
+        return std::nullopt;
     }
 
     void draw_dot(const Parcel& parcel, Point at) {
@@ -230,7 +321,7 @@ private:
         pad_.sketch.end();
     }
 
-    /// It steps aside for names, badges and other messages. Where it cannot, it is a dot.
+    /// Where its trail has no room for it, it is a dot.
     void draw(const Parcel& parcel) {
         const Point at = scene::walk(parcel.path, parcel.distance).at;
         if (parcel.is_dot) return draw_dot(parcel, at);
@@ -239,11 +330,11 @@ private:
         // A wide card would hide the next one.
         if (parcel.has_records() && (words.size() > 4 || pad_.shows(Layer::batches)))
             words = fmt::format("×{}", parcel.cargo->count);
-        const std::optional<Rect> place = pad_.free_place(
-            around(at, parcel.has_records()
-                           ? Size{std::max(28.0, text_width(words, pad_.bold(14)) + 6), 32}
-                           : Size{pad_.pill_width(words), 24}),
-            aside_max);
+        const Size size = parcel.has_records()
+                              ? Size{std::max(28.0, text_width(words, pad_.bold(14)) + 6), 32}
+                              : Size{pad_.pill_width(words), 24};
+        if (parcel.has_records() && !parcel.is_stopped()) mark_landing(parcel, size);
+        const std::optional<Rect> place = place_on_trail(parcel, size);
         if (!place) return draw_dot(parcel, at);
         const Rect rect = *place;
         const scene::SpriteScope moving(pad_.sketch, sprite_of(parcel, rect));
@@ -253,6 +344,7 @@ private:
             scene::CardStyle style =
                 parcel.is_stopped() ? scene::idle_card(theme) : scene::leader_card(theme);
             if (!parcel.is_stopped()) style.edge = {theme.panel, 1};
+            if (parcel.has_arrived) style = pad_.waiting_style();
             scene::draw_card(pad_.sketch, rect, words, style);
             pad_.uncovered.push_back(rect);
         } else {
@@ -270,14 +362,14 @@ private:
         std::string tag;
         if (parcel.has_records() && parcel.cargo->attempt > 1) tag = pad_.say("retry");
         if (!parcel.error().empty()) tag = parcel.error();
-        if (parcel.view->held_by >= 0) tag = pad_.say("held");
+        if (parcel.view.held_by >= 0) tag = pad_.say("held");
         if (parcel.is_blocked) tag = pad_.say("blocked");
         if (parcel.is_dropped) tag = pad_.say("dropped");
         const std::pair way(parcel.message().from, parcel.message().to);
-        if (tag.empty() || tagged_.contains(way)) return;
+        if (tag.empty() || parcel.has_arrived || tagged_.contains(way)) return;
         const auto place = pad_.free_place(
             around({rect.centre().x, rect.bottom() + 10}, {pad_.pill_width(tag) - 4, 19}),
-            aside_max + 12);
+            aside_max);
         if (!place) return;
         tagged_.insert(way);
         const scene::SpriteScope moving(

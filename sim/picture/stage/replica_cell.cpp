@@ -45,6 +45,7 @@ void ReplicaCell::draw() {
     for (LabelLine& line : marks_) draw_notes(line);
     // Without a line of its own, a note takes the place of offsets only where nobody asks for them.
     if (source_.is_live) draw_notes(offsets_);
+    if (source_.emphasis.has_problem) draw_notes(captions_);  // clear of the signs on the cards
     draw_offsets();
     draw_notes(offsets_);
     draw_notes(captions_);
@@ -114,6 +115,11 @@ void ReplicaCell::draw_role() {
             pad_.node_title({rect.x, rect.y, 110, 18}, name_, Icon::none, false) + 10;
         rect = {end, rect.y, rect.right() - end - (pad_.shows(Layer::watermarks) ? 56 : 0), 18};
     }
+    // Without a line for words, the crown alone tells the leader.
+    if (rect.height <= 0 && !is_topic && is_elected() && pad_.shows(Layer::leaders))
+        pad_.crown({card_at(0).x - 12, card_at(0).y + 2, 10, 8},
+                   standing() == Standing::leader ? pad_.accented().colour : pad_.theme.link,
+                   source_.text(row_.partition));
     if (rect.height <= 0 || (is_topic && pad_.shows(Layer::transactions))) return;
     if (!pad_.shows(Layer::leaders)) {
         if (!board_.has_side_titles()) captions_.claim(cell_.x, rect.x - cell_.x, 0);

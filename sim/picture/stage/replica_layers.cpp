@@ -14,6 +14,8 @@ std::optional<double> ReplicaCell::before(core::Offset offset) const {
         if (slots[i].offset + 1 == offset && batch_in(slots[i]) != nullptr) return gap(i + 1);
     for (std::size_t i = 0; i < slots.size(); ++i)
         if (slots[i].ghost == nullptr && slots[i].offset == offset) return gap(i);
+    if (!slots.empty() && slots.back().ghost == nullptr && slots.back().offset + 1 == offset)
+        return gap(slots.size());  // the last record has been deleted
     return slots.empty() && offset.value == 0 ? std::optional(gap(0)) : std::nullopt;
 }
 

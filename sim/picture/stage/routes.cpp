@@ -27,6 +27,9 @@ public:
         if (first->side == Side::broker && second->side == Side::broker)
             return between_brokers(*first, *second, row,
                                    cargo != nullptr ? cargo->offset : core::Offset{-1});
+        if (first->side == Side::producer && second->side == Side::broker && row != nullptr &&
+            board_.has_cards)
+            return into_log(*first, *second, *row);
         if (first->side <= second->side) return way(*first, *second);
         Path path = way(*second, *first);
         std::ranges::reverse(path);
@@ -122,6 +125,28 @@ private:
         return {start, {gutter, start.y}, {gutter, lane_}, {riser, lane_}, {riser, end.y}, end};
     }
 
+    /// The card of this offset, or else the place for the next record.
+    Rect slot_of(const End& broker, const Row& row, core::Offset offset) const {
+        const auto slot = std::ranges::find_if(row.slots, [&](const Slot& one) {
+            return one.ghost == nullptr && one.offset >= offset;
+        });
+        const auto place = static_cast<std::size_t>(slot - row.slots.begin());
+        return board_.card_at(board_.cell(*broker.column, row),
+                              std::min(place, std::max(row.places, 1UZ) - 1));
+    }
+
+    /// A record passes below the cards that are there, and then rises to its place.
+    Path into_log(const End& producer, End broker, const Row& row) const {
+        const Rect slot =
+            slot_of(broker, row, row.main != nullptr ? row.main->log_end : core::Offset{0});
+        const double floor = board_.cell(*broker.column, row).bottom();
+        broker.y = std::max(std::min(slot.bottom() + 40, floor - 2), slot.centre().y);
+        Path path = to_producer(broker, producer);
+        std::ranges::reverse(path);
+        path.insert(path.end(), {{slot.centre().x, broker.y}, slot.centre()});
+        return path;
+    }
+
     Path to_consumer(const End& broker, const End& consumer) const {
         const Point start{broker.rect.right(), broker.y};
         const Point end{consumer.rect.x, consumer.y};
@@ -147,28 +172,26 @@ private:
                 (to.y > from.y ? 1 : -1) * from.rect.height * (span > 1 ? 0.1 : 0.38);
             const double out = from.rect.centre().y + shift;
             const double in = to.rect.centre().y - shift;
-            return {{from.rect.right(), out}, {x, out}, {x, in}, {to.rect.right(), in}};
+            if (row == nullptr || !board_.has_cards)
+                return {{from.rect.right(), out}, {x, out}, {x, in}, {to.rect.right(), in}};
+            // A log is empty beyond its end, so a copy comes in from there.
+            const Point end = slot_of(to, *row, offset).centre();
+            return {{from.rect.right(), out}, {x, out}, {x, end.y}, end};
         }
         if (row == nullptr) {
             const double out = from.rect.centre().x;
             const double in = to.rect.centre().x;
             return {{out, from.rect.y}, {out, lane_}, {in, lane_}, {in, to.rect.y}};
         }
-        const auto slot = std::ranges::find_if(row->slots, [&](const Slot& one) {
-            return one.ghost == nullptr && one.offset >= offset;
-        });
-        const auto place =
-            static_cast<std::size_t>(slot == row->slots.end() ? 0 : slot - row->slots.begin());
-        const auto below_card = [&](const End& end) {
-            const Rect card = board_.card_at(board_.cell(*end.column, *row), place);
-            return board_.has_cards ? Point{card.centre().x, card.bottom()}
+        const auto card_of = [&](const End& end) {
+            return board_.has_cards ? slot_of(end, *row, offset).centre()
                                     : Point{end.rect.centre().x, end.y};
         };
-        Point start = below_card(from);
-        const Point end = below_card(to);
+        Point start = card_of(from);
+        const Point end = card_of(to);
         // Between the rows there is nothing to cover.
         const double below = row->area.bottom();
-        start.y = std::min(start.y + 22, below);
+        start.y = std::min(start.y + (board_.has_cards ? board_.card.height / 2 : 0) + 22, below);
         if (span == 1 || !board_.has_cards) return {start, {start.x, below}, {end.x, below}, end};
         const double around = from.rect.bottom() + 17;
         const auto gutter = [&](const End& of, const End& toward) {

@@ -52,7 +52,7 @@ ScoreTerm term_of(const scene::OtherHarm& other) {
 
 double least_width(const Marks& pad, const ScoreTerm& term) {
     return std::max({term.sign || term.before.empty() ? 52.0 : 40.0,
-                     text_width(term.number, pad.bold(20)) + (term.sign ? 28 : 8),
+                     text_width(term.number, pad.bold(20)) + (term.sign ? 28 : 14),
                      text_width(term.name, pad.bold(14)) + (term.sign ? 8 : 2)});
 }
 
@@ -69,7 +69,8 @@ void draw_term(Marks& pad, Rect rect, const ScoreTerm& term) {
     TextStyle large = term.is_zero() ? pad.quiet() : term.sign ? pad.harmful() : pad.bold();
     large.size = is_one_line ? 15 : 26;
     const double lead = term.sign ? 21 : 0;
-    while (large.size > 14 && text_width(number, large) + lead > rect.width - 6) large.size -= 1;
+    while (large.size > 14 && text_width(number, large) + lead > rect.width - (term.sign ? 6 : 14))
+        large.size -= 1;
     const double width = text_width(number, large);
     const Point at{rect.centre().x - (width + lead) / 2,
                    is_one_line ? rect.centre().y : rect.y + 19};
@@ -122,10 +123,6 @@ Translatable title_of(Score score) {
                                               msg("acked")};
     static_assert(std::size(titles) == score_ids.size());
     return titles[std::to_underlying(score)];
-}
-
-void draw_score(Marks& pad, Rect rect, const Scores& scores, Score score) {
-    draw_term(pad, rect, term_of(pad, scores, score));
 }
 
 double draw_scoreboard(Marks& pad, Rect area, const Scores& scores,
@@ -182,8 +179,8 @@ double stack_scoreboard(Marks& pad, Rect area, const Scores& scores) {
     draw_terms(pad, area, equation_of(pad, scores));
     const double y = area.y + scoreboard_height + 4;
     const double half = area.width / 2;
-    draw_score(pad, {area.x, y, half - 4, 30}, scores, Score::duplicated);
-    draw_score(pad, {area.x + half + 4, y, half - 4, 30}, scores, Score::out_of_order);
+    draw_term(pad, {area.x, y, half - 4, 30}, term_of(pad, scores, Score::duplicated));
+    draw_term(pad, {area.x + half + 4, y, half - 4, 30}, term_of(pad, scores, Score::out_of_order));
     return y + 36;
 }
 

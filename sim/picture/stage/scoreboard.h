@@ -15,8 +15,6 @@ inline constexpr double scoreboard_height = 56;
 
 Translatable title_of(Score score);
 
-/// In a low `rect`, its number and its name share a line.
-void draw_score(Marks& pad, Rect rect, const Scores& scores, Score score);
 /// It ends at the right edge of `area`, and returns where it starts. Where it is narrow, the zeros
 /// go first. With `hides_zeros`, those after the equation go as soon as it is crowded. If
 /// it `exceeds_picture`, it says that it counts all topics.

@@ -75,6 +75,15 @@ std::vector<trace::Partition> Source::partitions() const {
     return all;
 }
 
+bool Source::has_few_records() const {
+    std::int64_t count = 0;
+    for (const scenario::Client& client : scenario.clients)
+        if (client.producer)
+            for (const scenario::Send& send : client.producer->send)
+                count += std::min(send.count, few_records + 1);
+    return count <= few_records;
+}
+
 std::string Source::describe(const PartitionView& state) const {
     const auto leader = std::ranges::find(view.nodes(), state.leader, &NodeView::broker);
     if (state.leader == core::no_broker || leader == view.nodes().end()) return say("No leader.");

@@ -60,6 +60,12 @@ struct Emphasis {
     bool is_at_rest = false;              ///< likewise
     std::set<std::string> subjects = {};  ///< as in `Options`
     bool has_problem = false;             ///< it has `Options::steps`
+
+    /// The picture in which a problem opens leaves out whatever only happens at the same time.
+    bool is_opening() const { return has_problem && is_at_rest; }
+    bool is_bystander(const std::string& node) const {
+        return is_opening() && !subjects.contains(node);
+    }
 };
 
 /// What the sandbox knows beyond its recording, whose scenario also has the clients that are gone.
@@ -71,7 +77,6 @@ struct Live {
     bool reduces_motion = false;
     std::string hint;  ///< the line below the tools
     bool is_hint_urgent = false;
-    double room_above = 0;  ///< stays free below that line, unless the picture is upright
     std::map<std::string, std::string, std::less<>> roles = {};  ///< what each node does
 };
 
@@ -109,6 +114,11 @@ public:
     bool is_target(std::string_view id) const {
         return options_.tool && options_.targets.contains(id);
     }
+    static constexpr std::int64_t few_records = 7;
+    /// Its scenario sends so few that all fit in one row of large cards.
+    bool has_few_records() const;
+    /// A lesson wants every record in the picture. A document can zoom and find, so it shows fewer.
+    bool prefers_large_cards() const { return options_.scores || (is_wide_ && has_few_records()); }
     /// Whatever the zoom is.
     const std::vector<std::string>& all_topics() const { return all_topics_; }
 
@@ -143,8 +153,9 @@ public:
     core::Instant time;
     core::Duration linger;           ///< how long a dropped message stays in the picture
     std::vector<const Harm*> harms;  ///< that hold now, in the order in which they happened
-    std::set<RecordId> dropped;      ///< by their applications, so far
-    std::set<RecordId> undelivered;  ///< those, and the ones whose sends have failed for good
+    // Both are sorted. They can have many thousands, and each frame lists them anew.
+    std::vector<RecordId> dropped;      ///< by their applications, so far
+    std::vector<RecordId> undelivered;  ///< those, and the ones whose sends have failed for good
     std::span<const scenario::Fault> edits;
     const scene::Barriers* barriers = nullptr;
     const scene::DiskSigns* disks = nullptr;
@@ -154,6 +165,7 @@ public:
     /// The run has no end, so logs scroll and cards keep one size. Only nodes take faults, so
     /// links, messages and replicas are no entities.
     bool is_live = false;
+    Pace pace = Pace::still;
     std::size_t places = 0;  ///< the longest log of a comparison, so that both runs share a scale
 
 private:
@@ -166,6 +178,7 @@ private:
     scene::Barriers barriers_;
     scene::DiskSigns disks_;
     const Options& options_;
+    bool is_wide_ = false;  // it is no phone
     std::set<RecordId> focus_;
     std::vector<std::string> all_topics_;
 };

@@ -31,6 +31,8 @@ Source::Source(const scene::Moment& moment, const scene::Look& look, const Optio
     barriers = &barriers_;
     disks = &disks_;
     places = look.places;
+    is_wide_ = look.size.width >= 600;
+    pace = options.pace;
     emphasis.is_aiming = options.tool.value_or(Tool::other) != Tool::other;
     emphasis.tool = options.tool;
     emphasis.is_at_rest = options.is_at_rest;
@@ -42,9 +44,13 @@ Source::Source(const scene::Moment& moment, const scene::Look& look, const Optio
     for (const Harm& harm : moment.harms) {
         if (!harm.holds_at(now())) continue;
         if (harm.is_on_a_card()) harms.push_back(&harm);
-        if (harm.kind == Harm::Kind::dropped) dropped.insert(harm.record);
+        if (harm.kind == Harm::Kind::dropped) dropped.push_back(harm.record);
         if (harm.kind == Harm::Kind::dropped || harm.kind == Harm::Kind::failed)
-            undelivered.insert(harm.record);
+            undelivered.push_back(harm.record);
+    }
+    for (std::vector<RecordId>* records : {&dropped, &undelivered}) {
+        if (!std::ranges::is_sorted(*records)) std::ranges::sort(*records);
+        records->erase(std::ranges::unique(*records).begin(), records->end());
     }
     if (is_live) {
         cast = options.live->cast;

@@ -11,10 +11,14 @@
 #include "sim/picture/stage/tested_program.h"
 #include "sim/scenario/transactions.h"
 
+#include <cmath>
+
 namespace brokerscope::sim::stage {
 namespace {
 
 constexpr double rebalance_line = 24;
+constexpr double bare_headline = 2;
+constexpr double phone_height = 520;
 
 /// The line stays reserved between rebalances, so that the board does not move.
 bool may_rebalance(const Source& source) {
@@ -27,13 +31,17 @@ bool may_rebalance(const Source& source) {
 void draw_rebalance(Pad& pad, Rect line) {
     const std::optional<GroupRebalance> latest =
         pad.shows(Layer::causes) ? latest_rebalance(pad.source) : std::nullopt;
-    if (!latest) return;
+    const auto has_moved = [](const GroupRebalance::Handover& one) { return one.to != one.from; };
+    if (!latest || (pad.source.emphasis.is_opening() && latest->is_over &&
+                    std::ranges::none_of(latest->handovers, has_moved)))
+        return;
     const std::string headline = latest->headline(pad.source);
     const std::string detail = latest->detail(pad.source);
     pad.begin(EntityKind::mark, "mark:rebalance", line, headline, detail);
     if (!latest->is_over) pad.sketch.box(line, 8, {pad.theme.attention_tint});
     pad.write({line.x + 6, line.y, line.width - 12, line.height},
-              {headline + ' ' + detail, latest->is_over ? detail : headline},
+              {headline + ' ' + detail, latest->is_over ? detail : headline,
+               latest->is_over ? pad.say("Rebalance done") : pad.say("Rebalancing")},
               latest->is_over ? pad.quiet(14, Align::centre) : pad.plain(14, Align::centre));
     pad.sketch.end();
 }
@@ -52,6 +60,10 @@ bool draw_step(Pad& pad, Rect line, const Options& options) {
               pad.bold(15, Align::centre));
     pad.sketch.end();
     return true;
+}
+
+void draw_footline(Pad& pad, Rect line, const Options& options) {
+    if (options.is_at_rest || !draw_step(pad, line, options)) draw_rebalance(pad, line);
 }
 
 /// Around what the user has selected, and what belongs to the record that is followed.
@@ -86,16 +98,28 @@ void draw_send_buttons(Pad& pad, const Board& board) {
     }
 }
 
+/// The sandbox's stage is scaled by its window alone, so that it stands still while it plays.
+double live_scale(const scene::Look& look) {
+    const auto fit = [&](Size into) {
+        return std::min(look.size.width / into.width, look.size.height / into.height);
+    };
+    if (look.size.height == 0) return std::clamp(look.size.width / 430, 0.1, 1.0);
+    const double most = std::max(fit({1140, 366}), 0.1);
+    return look.theme.name == "projector" ? most : std::min(most, std::max(fit({1480, 600}), 1.0));
+}
+
 /// Cards keep their size while the cluster changes, so a crowded board turns to bars instead.
-void draw_live(Pad& pad, Size size, const Options& options) {
+/// Returns the factor by which the picture must be scaled.
+double draw_live(Pad& pad, const scene::Look& look, const Options& options) {
+    const double factor = live_scale(look);
+    const Size size{std::max(look.size.width / factor, 430.0), look.size.height / factor};
     const bool is_upright = size.height == 0;
     const Reserved reserved{.in_producer = send_height, .above_clients = 30};
     Board board = fill_board(pad, reserved);
     const double side = is_upright ? 12 : 24;
     const double headline = headline_height(options, size.width);
-    const double top = headline + (is_upright ? 0 : options.live->room_above);
-    const Rect area{side, top, size.width - 2 * side,
-                    is_upright ? least_size(pad, board, true).height + 16 : size.height - top};
+    const Rect area{side, headline, size.width - 2 * side,
+                    is_upright ? least_size(pad, board, true).height + 16 : size.height - headline};
     pad.list.size = {size.width, area.bottom()};
     if (!draw_close_up(pad, area)) {
         if (is_upright)
@@ -110,8 +134,33 @@ void draw_live(Pad& pad, Size size, const Options& options) {
                        {"zoom-out", pad.say("All partitions")});
     }
     draw_headline(pad, {side, 0, area.width, headline}, options, {}, {});
-    // On a phone, it would be too far from its button, so the sandbox draws it there.
-    if (options.is_menu_open && !is_upright) draw_layer_menu(pad, area);
+    if (!options.is_menu_open) return factor;
+    const double menu_end = draw_layer_menu(pad, area);
+    if (is_upright) pad.list.size.height = std::max(area.bottom(), menu_end);
+    return factor;
+}
+
+/// A board that would leave much of `area` empty is drawn larger. Pre: nothing is drawn yet.
+void draw_grown(Pad& pad, Board& board, Rect area, double lift) {
+    const Size least = least_size(pad, board, false);
+    const auto columns = static_cast<double>(board.columns.size());
+    const double width =
+        std::max(least.width + 110, board.form == Board::Form::grid ? 480 + (200 * columns) : 780);
+    // Code, disks and long logs have better uses for the room.
+    const bool may_grow = (pad.source.emphasis.has_problem || pad.source.has_few_records()) &&
+                          !pad.shows(Layer::consumer_code) && !pad.shows(Layer::producer_code) &&
+                          !pad.shows(Layer::disks);
+    const double growth =
+        std::clamp(std::min(area.width / width, area.height / std::max(least.height * 1.15, 340.0)),
+                   1.0, may_grow ? 1.5 : 1.0);
+    const Size whole = pad.list.size;
+    pad.list.size = {whole.width / growth, whole.height / growth};
+    lay_out(pad, board,
+            {area.x / growth, area.y / growth, area.width / growth, area.height / growth},
+            {.above_clients = lift});
+    draw_board(pad, board);
+    pad.list = scene::scaled(std::move(pad.list), growth);
+    pad.list.size = whole;
 }
 
 /// The width from which on a picture gets larger cards instead of more of them.
@@ -120,6 +169,68 @@ double ample_width(const scene::Look& look, bool has_details, bool has_tools) {
     if (look.theme.name == "projector") return is_half ? 660 : 1080;
     if (!is_half) return has_details ? 1250 : 1060;
     return !has_tools || look.places > 0 ? 740 : 1000;
+}
+
+/// The size of a recording's picture, and what surrounds its board before that is scaled.
+struct Frame {
+    Size size;
+    double factor = 1;
+    bool is_upright = false;
+    double headline = 0, footline = 0;
+    double chips = 0;  ///< below a flow, for the nodes that it leaves out
+    double lift = 0;
+    /// A challenge's tools must stay large enough for a finger, however small the board gets.
+    bool keeps_headline = false;
+};
+
+Frame frame_for(const Pad& pad, const Board& board, const std::vector<Leg>& flow,
+                const scene::Look& look, const Options& options) {
+    const bool is_close_up = !flow.empty() || has_close_up(pad.source);
+    const bool has_tools = !tools_of(options).empty();
+    const Size size{std::max(look.size.width, 20.0),
+                    look.size.height == 0 ? 1e6 : std::max(look.size.height, 20.0)};
+    // The flow has its own counts.
+    const bool is_bare = !flow.empty() && !has_tools && !options.scores &&
+                         !(options.has_controls && options.offers_layers);
+    const bool has_footline =
+        options.scores && (may_rebalance(pad.source) || !options.steps.empty());
+    // In a wide picture, the lane above stacked replicas has room next to the score.
+    const bool lifts = board.form == Board::Form::stacked && size.width > size.height * 3 &&
+                       !has_tools && !options.scores;
+    Frame frame{.size = size,
+                .headline = is_bare ? bare_headline : headline_height(options, size.width),
+                .footline = has_footline ? rebalance_line : 0,
+                .chips = has_tools ? 33.0 : 0,
+                .lift = lifts ? 24.0 : 0};
+    const Size margins{20, frame.headline + frame.footline + 6};
+    const auto fit = [&](Size into) {
+        return std::min(size.width / (into.width + margins.width),
+                        size.height / (into.height + margins.height));
+    };
+    Size least = close_up_least;
+    if (!flow.empty()) {
+        auto shapes = least_sizes(flow);
+        for (Size& shape : shapes) shape.height += frame.chips;
+        least = std::ranges::max(shapes, {}, fit);
+    } else if (!is_close_up) {
+        least = least_size(pad, board, false, {.above_clients = frame.lift});
+        const Size upright = fit(least) >= 1 ? least : least_size(pad, board, true);
+        frame.is_upright = fit(upright) > fit(least);
+        if (frame.is_upright) least = upright;
+    }
+    const Size ample{ample_width(look, pad.shows(Layer::leaders) || !flow.empty(), has_tools), 300};
+    frame.factor = std::min(fit(least), std::max(fit(ample), 1.0));
+    frame.keeps_headline = has_tools && !options.scores && frame.factor < 0.8;
+    if (frame.keeps_headline) {
+        const double room = std::max(size.height - frame.headline, size.height / 2);
+        frame.factor = std::min(frame.factor, room / (least.height + 6));
+        frame.headline = (size.height - room) / frame.factor;
+    }
+    // In steps, so that the page below it does not move with every line.
+    if (constexpr double step = 80; look.size.height == 0)
+        frame.size.height = std::max(
+            step * std::ceil((least.height + margins.height) * frame.factor / step), phone_height);
+    return frame;
 }
 
 }  // namespace
@@ -163,72 +274,48 @@ std::size_t places_for_all(const scene::Moment& moment) {
 
 scene::DrawList draw(const scene::Moment& moment, const scene::Look& look, const Options& options) {
     ASSERT(moment.history != nullptr, "the stage needs a moment with a history");
-    if (options.program != nullptr)
-        return draw_tested_program(*options.program, moment.time, look, options.has_controls);
+    if (options.program != nullptr) {
+        scene::Look sized = look;
+        if (sized.size.height == 0) sized.size.height = phone_height;
+        return draw_tested_program(*options.program, moment.time, sized, options.has_controls);
+    }
     const Source source(moment, look, options);
     scene::DrawList list{.ground = look.theme.ground};
     Pad pad(list, look.theme, source);
     if (source.is_live) {
-        draw_live(pad, look.size, options);
-        return list;
+        const double factor = draw_live(pad, look, options);
+        return scene::scaled(std::move(list), factor);
     }
     std::vector<Leg> flow;
     if (source.shows(Layer::flow) && !source.emphasis.zoom) flow = flow_of(pad);
-    const bool is_close_up = !flow.empty() || has_close_up(source);
-    Board board = is_close_up ? Board{} : fill_board(pad);
-    const Size size{std::max(look.size.width, 20.0), std::max(look.size.height, 20.0)};
-    const bool has_tools = !tools_of(options).empty();
-    // The flow has its own counts.
-    const bool is_bare = !flow.empty() && !has_tools && !options.scores &&
-                         !(options.has_controls && options.offers_layers);
-    const double headline = is_bare ? 2 : headline_height(options, size.width);
-    const double chips = has_tools ? 33 : 0;
-    const double footline =
-        options.scores && (may_rebalance(source) || !options.steps.empty()) ? rebalance_line : 0;
-    const Size margins{20, headline + footline + 6};
-    const auto fit = [&](Size into) {
-        return std::min(size.width / (into.width + margins.width),
-                        size.height / (into.height + margins.height));
-    };
-    // In a wide picture, the lane above stacked replicas has room next to the score.
-    const double lift = board.form == Board::Form::stacked && size.width > size.height * 3 &&
-                                !has_tools && !options.scores
-                            ? 24
-                            : 0;
-    double level =
-        fit(is_close_up ? close_up_least : least_size(pad, board, false, {.above_clients = lift}));
+    Board board = !flow.empty() || has_close_up(source) ? Board{} : fill_board(pad);
+    const Frame frame = frame_for(pad, board, flow, look, options);
+    list.size = {frame.size.width / frame.factor, frame.size.height / frame.factor};
+    const double side = list.size.width >= 1100 ? 24 : 10;
+    const Rect area{side, frame.headline, list.size.width - 2 * side,
+                    list.size.height - frame.headline - frame.footline - 6};
     if (!flow.empty()) {
-        const auto [across, down] = least_sizes(flow);
-        level = std::max(fit({across.width, across.height + chips}),
-                         fit({down.width, down.height + chips}));
-    }
-    const double upright = is_close_up || level >= 1 ? 0 : fit(least_size(pad, board, true));
-    const Size ample{ample_width(look, pad.shows(Layer::leaders) || !flow.empty(), has_tools), 300};
-    const double factor = std::min(std::max(level, upright), std::max(fit(ample), 1.0));
-    list.size = {size.width / factor, size.height / factor};
-    const double side = list.size.width >= 1100 ? 24 : margins.width / 2;
-    const Rect area{side, headline, list.size.width - 2 * side, list.size.height - margins.height};
-    if (!flow.empty()) {
-        draw_flow(pad, std::move(flow), {area.x, area.y, area.width, area.height - chips});
-        if (has_tools) draw_other_nodes(pad, {area.x, area.bottom() - 25, area.width, 25});
-    } else if (!draw_close_up(pad, area)) {
-        if (upright > level)
-            lay_out_upright(pad, board, area);
-        else
-            lay_out(pad, board, {area.x, area.y - lift, area.width, area.height + lift},
-                    {.above_clients = lift});
+        draw_flow(pad, std::move(flow), {area.x, area.y, area.width, area.height - frame.chips});
+        if (frame.chips > 0) draw_other_nodes(pad, {area.x, area.bottom() - 25, area.width, 25});
+    } else if (frame.is_upright) {
+        lay_out_upright(pad, board, area);
         draw_board(pad, board);
+    } else if (!draw_close_up(pad, area)) {
+        draw_grown(pad, board, {area.x, area.y - frame.lift, area.width, area.height + frame.lift},
+                   frame.lift);
     }
     draw_rings(pad, look);
-    if (const Rect foot{side, area.bottom() + 4, area.width, footline};
-        footline > 0 && (options.is_at_rest || !draw_step(pad, foot, options)))
-        draw_rebalance(pad, foot);
-    if (!is_bare)
-        draw_headline(pad, {side, 0, area.width, headline}, options,
+    if (frame.footline > 0)
+        draw_footline(pad, {side, area.bottom() + 4, area.width, frame.footline}, options);
+    const double first = frame.keeps_headline ? frame.factor : 1;
+    if (frame.keeps_headline) list = scene::scaled(std::move(list), first);
+    const Rect below{area.x * first, area.y * first, area.width * first, area.height * first};
+    if (frame.headline > bare_headline)
+        draw_headline(pad, {below.x, 0, below.width, below.y}, options,
                       count_harm(moment.harms, source.now()), source.all_topics());
-    if (options.has_controls && options.is_menu_open) draw_layer_menu(pad, area);
-    list = scene::scaled(std::move(list), factor);
-    list.size = look.size;
+    if (options.has_controls && options.is_menu_open) draw_layer_menu(pad, below);
+    if (!frame.keeps_headline) list = scene::scaled(std::move(list), frame.factor);
+    list.size = frame.size;
     return list;
 }
 

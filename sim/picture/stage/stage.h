@@ -14,7 +14,7 @@ Layers layers_for(const scenario::Scenario& scenario);
 std::size_t places_for_all(const scene::Moment& moment);
 
 /// A small picture is scaled down, so that it leaves nothing out.
-/// That of the sandbox is never scaled. With a height of 0, it is upright and as tall as it needs.
+/// With a height of 0, it is for a phone, and as tall as it needs to be.
 /// Entities: `node:…`, `partition:…`, `replica:…`, `record:…`, `group:…`, `effect:…`, `link:a~b`,
 /// `message:N`, `mark:…`, and the buttons that `Options::press` takes.
 scene::DrawList draw(const scene::Moment& moment, const scene::Look& look,

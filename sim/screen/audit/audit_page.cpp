@@ -33,6 +33,8 @@ void add_file_card(Block& tiles, const config_files::Source& file, const Speech&
 
 void add_report(Block& page, const AuditPage::Report& report, const Speech& say) {
     using Kind = Block::Kind;
+    if (report.language != say.language())
+        page.add_text(say("Run the audit again for a report in this language."), Tone::quiet);
     Block& buttons = page.add(Kind::grid, "auditResults");
     for (std::size_t i = 0; i < report.replays.size(); ++i)
         buttons.add(Kind::button, "auditWatch-" + std::to_string(i + 1),
@@ -166,7 +168,7 @@ std::function<AuditPage::Outcome(const AuditPage::Progress&)> AuditPage::start(i
             const auto scan = audit::scan_sources(given, client, std::move(own));
             if (!scan) return std::unexpected(scan.error());
             return Report{to_text(*scan, {.names_options = false}), to_html(*scan),
-                          replays_of(*scan)};
+                          replays_of(*scan), options.language};
         } catch (const std::exception& error) {  // the system has refused a process
             return std::unexpected(std::string(error.what()));
         }

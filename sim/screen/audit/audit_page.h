@@ -20,6 +20,7 @@ public:
     struct Report {
         std::string text, html;
         std::vector<audit::Replay> replays;
+        std::string language;
     };
     using Outcome = std::expected<Report, std::string>;
     /// Gets the part that is done, from 0 to 1, and the runs so far. False cancels the audit.

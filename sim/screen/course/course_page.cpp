@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <span>
 
 namespace brokerscope::sim::ui {
@@ -154,14 +155,15 @@ private:
 
 const lesson::Lesson* next_lesson(const lesson::Library& library,
                                   const lesson::Progress& progress) {
-    const lesson::Lesson* first = nullptr;
+    std::vector<const lesson::Lesson*> all;
     for (const lesson::Module& module : modules_of(library.course, progress.track))
-        for (const std::string& id : module.lessons) {
-            const lesson::Lesson* one = library.find(id);
-            if (one != nullptr && !progress.finished(id)) return one;
-            if (first == nullptr) first = one;
-        }
-    return first;
+        for (const std::string& id : module.lessons)
+            if (const lesson::Lesson* one = library.find(id)) all.push_back(one);
+    // One that was left in the middle comes first, and then any that is not finished.
+    const auto next = std::ranges::min_element(all, {}, [&](const lesson::Lesson* one) {
+        return std::pair(progress.step_reached(one->id) == 0, progress.finished(one->id));
+    });
+    return next == all.end() ? nullptr : *next;
 }
 
 Block CoursePage::describe(const lesson::Library& library, const lesson::Progress& progress,

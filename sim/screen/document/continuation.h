@@ -12,7 +12,7 @@
 namespace brokerscope::sim {
 
 struct Continuation {
-    std::string text;  ///< of a scenario, with the user's actions among its faults
+    std::string text = {};  ///< of a scenario, with the user's actions among its faults
     core::Instant time;
     trace::EventId event = trace::no_event;  ///< at `time`; none: after all of them
     /// Their names in a lesson, after `+` to show one, or `-` to hide it.

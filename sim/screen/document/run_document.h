@@ -39,6 +39,9 @@ std::string searched_text(const RunDocument* document, const Recording& run);
 /// not meant as a scenario.
 std::optional<std::string> stand_in_for(std::string_view name, std::string_view text,
                                         std::string_view language);
+inline bool is_stand_in(const scenario::Scenario& story) {
+    return story.id.starts_with("draft-") && story.clients.empty();
+}
 
 /// The other variants of its text. None if it has actions, which they would lack.
 std::vector<scenario::Scenario> other_variants(const RunDocument& document, const Recording& run);

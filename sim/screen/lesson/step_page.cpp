@@ -53,10 +53,11 @@ public:
         if (screen_.phase == Phase::trying) settings(column);
         add_lines(
             column,
-            challenge_lines(screen_,
-                            say_("Choose a moment with the timeline or the ← and → keys. Then "
-                                 "pick a fault above the stage, and click its target."),
-                            state_.claim ? &state_.claim->second : nullptr, say_.language()),
+            challenge_lines(
+                screen_,
+                say_(
+                    "Step or seek to a moment. Then pick a fault above the stage, and its target."),
+                state_.claim ? &state_.claim->second : nullptr, say_.language()),
             "lessonChallenge");
         if (state_.claim) {
             Block& progress = column.add(Kind::progress);

@@ -27,7 +27,7 @@ Action seek_to(core::trace::EventId event) {
 std::string_view name_of(Tone tone) {
     constexpr auto names = std::to_array<std::string_view>(
         {"", "banner", "lead", "heading", "title", "caption", "question", "quiet", "good", "harm",
-         "mistake", "code", "primary", "link", "flat"});
+         "mistake", "code", "attention", "primary", "link", "flat"});
     static_assert(names.size() == std::to_underlying(Tone::flat) + 1);
     return names.at(std::to_underlying(tone));
 }

@@ -28,12 +28,11 @@ enum class Verb : std::uint8_t {
     show_idle,
     // Results
     reveal,
-    select_row,        ///< a row's position
-    examine_row,       ///< the same
-    explain,           ///< a check
-    open_problem,      ///< its position; empty: the run's summary
-    ask_about_record,  ///< its name
-    go_to_step,        ///< an event's number
+    select_row,    ///< a row's position
+    examine_row,   ///< the same
+    explain,       ///< a check
+    open_problem,  ///< its position; empty: the run's summary
+    go_to_step,    ///< an event's number
     apply_fix,
     compare_fix,
     find_fix,
@@ -66,6 +65,7 @@ enum class Verb : std::uint8_t {
     run_draft,
     discard_draft,
     edit_text,
+    use_control,  ///< of the sandbox: `button:` and its ID
     // The course and the library
     open_scenario,  ///< its ID in the library; `target` is a variant
     open_recent,    ///< its position
@@ -124,6 +124,7 @@ enum class Tone : std::uint8_t {
     harm,
     mistake,  ///< a wrong answer, which is no harm
     code,
+    attention,  ///< a card about the subject of the picture
     primary,
     link,
     flat,
@@ -170,15 +171,16 @@ struct Table {
 
 struct Block {
     enum class Kind : std::uint8_t {
-        column,  ///< its parts from top to bottom; a page is one
-        row,     ///< its parts from left to right; those that fill it take the space
-        list,    ///< a column that takes the height that is left, and scrolls
-        grid,    ///< small controls, as many in a line as fit
-        tiles,   ///< the same for cards and tiles; `quiet` ones are narrow, `code` ones wide
-        card,    ///< a column in a frame; a `primary` one stays in view if there is space
-        tile,    ///< a card to click; `is_on`: it stands out; a `flat` one has no frame
-        text,    ///< if it has parts, they are its phrases, and those with an action are links
-        button,
+        column,    ///< its parts from top to bottom; a page is one
+        row,       ///< its parts from left to right; those that fill it take the space
+        list,      ///< a column that takes the height that is left, and scrolls
+        grid,      ///< small controls, as many in a line as fit
+        group,     ///< buttons that are joined, and at most one text between them
+        tiles,     ///< a grid of cards and tiles; `quiet` ones are narrow, `code` ones wide
+        card,      ///< a column in a frame
+        tile,      ///< a card to click; `is_on`: it stands out; a `flat` one has no frame
+        text,      ///< if it has parts, they are its phrases, and those with an action are links
+        button,    ///< `is_on`: it is chosen; a `quiet` one only says why it is not available
         fold,      ///< a heading that opens what follows it; `is_on`: it is open
         entry,     ///< a line to click, with `label` in its margin; `is_on`: it is the current one
         answer,    ///< the same with a frame; `is_on`: it is chosen

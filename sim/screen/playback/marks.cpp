@@ -14,9 +14,15 @@ namespace brokerscope::sim {
 namespace {
 
 bool lasts(const scenario::Fault* fault) {
-    return fault != nullptr &&
-           !std::visit([]<class What>(const What&) { return scenario::is_done_at_once<What>; },
-                       fault->action.what);
+    const auto is_over_at_once = []<class What>(const What& what) {
+        // Without a filter, these strike only the message that has triggered them.
+        if constexpr (std::is_same_v<What, scenario::Lose> ||
+                      std::is_same_v<What, scenario::Answer> ||
+                      std::is_same_v<What, scenario::Delay>)
+            return !what.filter;
+        return scenario::is_done_at_once<What>;
+    };
+    return fault != nullptr && !std::visit(is_over_at_once, fault->action.what);
 }
 
 /// What follows from a fault in any case needs no mark.
@@ -118,6 +124,7 @@ void RunMarks::read_on(const Recording& recording) {
     }
     // A thousand records that are lost together need one mark.
     harms_.clear();
+    minor_.clear();
     std::map<std::pair<Harm::Kind, Check>, core::Instant> marked;
     for (const Harm& harm : recording.harms()) {
         // Its alarm or its retry has a mark.
@@ -125,11 +132,11 @@ void RunMarks::read_on(const Recording& recording) {
         const auto [last, is_first] = marked.try_emplace({harm.kind, harm.check}, harm.time);
         if (!is_first && (harm.time - last->second).ns <= harm.time.ns / 500) continue;
         last->second = harm.time;
-        harms_.push_back(harm.is_on_a_card()
-                             ? scene::harm_mark(harm)
-                             : scene::TimelineMark{harm.since, harm.time,
-                                                   scene::MarkKind::violation,
-                                                   scene::harm_name(harm, language)});
+        auto& marks = scene::is_minor_finding(harm) ? minor_ : harms_;
+        marks.push_back(harm.is_on_a_card()
+                            ? scene::harm_mark(harm)
+                            : scene::TimelineMark{harm.since, harm.time, scene::MarkKind::violation,
+                                                  scene::harm_name(harm, language)});
     }
 }
 
@@ -151,7 +158,8 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
     const auto is_past = [&](trace::EventId event) {
         return now != trace::no_event && event <= now;
     };
-    for (const auto* marks : {&entries_, &harms_})
+    const bool has_only_minor = future == Future::shown && harms_.empty();
+    for (const auto* marks : {&entries_, has_only_minor ? &minor_ : &harms_})
         for (const scene::TimelineMark& mark : *marks) {
             const bool is_planned =
                 mark.kind == scene::MarkKind::fault || mark.kind == scene::MarkKind::change;
@@ -160,8 +168,14 @@ scene::TimelineState RunMarks::timeline(const Playhead& playhead, Future future,
                 state.marks.push_back(mark);
         }
     // When it ends is part of the future.
-    for (scene::TimelineMark& mark : state.marks)
+    for (scene::TimelineMark& mark : state.marks) {
         if (mark.until > state.horizon) mark.until = state.horizon;
+        // The scenario's own faults are what a challenge is about.
+        if (future == Future::faults)
+            std::erase_if(mark.faults, [&](std::int32_t number) {
+                return std::cmp_less(number, playhead.recording().scenario().faults.size());
+            });
+    }
     return state;
 }
 

@@ -36,8 +36,9 @@ private:
     std::string last_action_, last_targets_;
     std::vector<scene::TimelineMark> entries_;
     std::vector<scene::TimelineMark> harms_;
-    std::size_t place_ = 0;  // the next to read
-    core::Instant end_;      // before the audit
+    std::vector<scene::TimelineMark> minor_;  // findings that would only crowd the harms
+    std::size_t place_ = 0;                   // the next to read
+    core::Instant end_;                       // before the audit
     core::Instant last_activity_;
     bool is_open_ended_;
 };

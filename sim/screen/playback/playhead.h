@@ -129,6 +129,7 @@ public:
     bool real_time() const { return is_real_time_ && !to_stop_; }
     /// The cursor goes from one visible event to the next at the same pace; nothing glides.
     void set_reduced_motion(bool reduced);
+    bool reduces_motion() const { return reduced_motion_; }
     /// Passing quiet time, or routine traffic faster than it can be followed.
     bool skipping() const { return pace() == StoryClock::Pace::skipping; }
     /// Near a landmark, a fault, or the first notable event of its kind in this run.

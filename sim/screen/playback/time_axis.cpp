@@ -43,7 +43,7 @@ scene::TimelineState TimeAxis::adjusted(scene::TimelineState state) {
 
 bool TimeAxis::zoom(std::string_view entity) {
     if (!entity.starts_with("button:axis:")) return false;
-    zoom_ = std::clamp(zoom_ + (entity.ends_with('+') ? 1 : -1), 0, 40);
+    set_halvings(zoom_ + (entity.ends_with('+') ? 1 : -1));
     return true;
 }
 

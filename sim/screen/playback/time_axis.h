@@ -3,6 +3,7 @@
 
 #include "sim/picture/scene/timeline/timeline.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,6 +23,12 @@ public:
     scene::TimelineState adjusted(scene::TimelineState state);
     /// `button:axis:+` or `button:axis:-`. False: it is another entity.
     bool zoom(std::string_view entity);
+
+    /// How often it has been halved.
+    int halvings() const { return zoom_; }
+    void set_halvings(std::int64_t count) {
+        zoom_ = static_cast<int>(std::clamp<std::int64_t>(count, 0, 40));
+    }
 
     /// The pointer holds `entity` at `across` (0 to 1) of the axis. False: it is no end of a fault.
     bool drag(std::string_view entity, double across);

@@ -43,7 +43,7 @@ void add_tested_fixes(const Explanation& explanation, const Speech& say, StillPa
     const PlainAnswer& answer = explanation.answer;
     if (answer.advice.empty()) return;
     page.heading(2, say("Fix"));
-    for (const std::string* part : {&answer.advice, &answer.result, &answer.caveats})
+    for (const std::string* part : {&answer.advice, &answer.result, &answer.cost, &answer.caveats})
         page.paragraph(*part);
     if (explanation.reruns.size() < 2) return;
     StillPage::Table rows{{say("Rerun"), explanation.measure, say("Delivered"), say("Note")}};

@@ -10,11 +10,13 @@
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/transactions.h"
 #include "sim/screen/problems/problem_words.h"
+#include "sim/session/sandbox_run.h"
 #include "sim/tell/report/account_text.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <ranges>
 #include <set>
 
@@ -64,6 +66,31 @@ bool is_counted_as(const Harm& harm, std::string_view count) {
            count == scene::harm_id(harm.kind, harm.check);
 }
 
+/// Each reader of a topic has its own entry for the same records.
+std::int64_t failed_in(const Report& report) {
+    std::set<std::string_view> topics;
+    std::int64_t count = 0;
+    for (const AccountEntry& entry : report.account)
+        if (topics.insert(entry.topic).second)
+            count += entry[RecordEnd::failed].count + entry[RecordEnd::abort_forced].count;
+    return count;
+}
+
+/// One log shows such an event as well as three do.
+bool serves_a_client(const trace::Event& event) {
+    return std::holds_alternative<trace::BatchAppended>(event.payload) ||
+           std::holds_alternative<trace::ProduceAnswered>(event.payload) ||
+           std::holds_alternative<trace::MarkerAppended>(event.payload) ||
+           std::holds_alternative<trace::TxnChanged>(event.payload);
+}
+
+/// False if it takes the other replicas to see it.
+bool is_about_one_log(const Harm& harm) {
+    if (harm.kind != Harm::Kind::finding) return harm.kind != Harm::Kind::lost;
+    return !std::ranges::contains(
+        std::array{Check::divergent, Check::inconsistent_offset, Check::txn_lost}, harm.check);
+}
+
 /// Of `mark:lost:shop/3:orders/0@broker-1` or `mark:record:shop/3@billing`; else empty.
 std::string record_named_by(std::string_view entity) {
     for (const std::string_view kind : {"mark:lost:", "mark:record:"})
@@ -79,7 +106,50 @@ std::string record_named_by(std::string_view entity) {
 Problems::Problems(std::shared_ptr<const Recording> recording, std::vector<ListedProblem> list)
     : recording_(std::move(recording)), list_(std::move(list)) {
     ASSERT(recording_ != nullptr);
-    for (ListedProblem& one : list_) one.example = label_of(one.example);
+    for (ListedProblem& one : list_) {
+        one.example = label_of(one.example);
+        // The score has one number for all failed records, and one for all removed ones.
+        const auto check_of = [](const ListedProblem& other) { return other.question.check; };
+        if (one.count > 0 || ((check_of(one) == "failed" || check_of(one) == "unread") &&
+                              std::ranges::count(list_, check_of(one), check_of) == 1))
+            count_records(one);
+    }
+}
+
+bool Problems::was_played(const Harm& harm) const {
+    return harm.time <= played_until(recording_->scenario());
+}
+
+/// A check may count pairs or copies, but the score and the cards count records.
+void Problems::count_records(ListedProblem& problem) const {
+    std::set<RecordId> all;
+    std::set<RecordId> played;
+    std::map<std::pair<RecordId, std::string>, std::int64_t> repeats;
+    std::map<std::string, std::set<RecordId>> repeated_by_effect;
+    TraceReader reader(recording_->store());
+    for (const Harm& harm : recording_->harms()) {
+        if ((problem.count > 0 && !harm.is_on_a_card()) || !belongs(harm, problem, false)) continue;
+        all.insert(harm.origin);
+        if (was_played(harm)) played.insert(harm.origin);
+        if (harm.kind != Harm::Kind::processed_twice || harm.since == trace::no_event) continue;
+        const std::string effect =
+            field(reader.at(reader.lower_bound(harm.since)), "effect", recording_->names())
+                .value_or("");
+        repeated_by_effect[effect].insert(harm.origin);
+        problem.copies_max = std::max(problem.copies_max, 1 + ++repeats[{harm.origin, effect}]);
+    }
+    // In a pipeline, the steps before the side effect repeat their work too.
+    for (const auto& [effect, records] : repeated_by_effect)
+        if (records == all) problem.effect = effect;
+    problem.records_harmed = std::ssize(played.empty() ? all : played);
+    problem.records_later = std::ssize(all) - std::ssize(played);
+    // A send that fails takes its transaction with it, and the score counts those records too.
+    if (problem.question.check == "failed" && !all.empty() && problem.records_later == 0)
+        problem.records_harmed = std::max(problem.records_harmed, failed_in(recording_->report()));
+    problem.has_acks = all.empty() || std::ranges::any_of(all, [&](RecordId record) {
+                           return scene::waits_for_acks(recording_->scenario(),
+                                                        recording_->names().text(record.client));
+                       });
 }
 
 std::string Problems::label_of(std::string text) const {
@@ -146,6 +216,7 @@ void Problems::set_diagnosis(Diagnosis diagnosis) {
     Diagnosis& own = diagnosis_.emplace(std::move(diagnosis));
     topic_ = staging().zoomed_topic();
     own.headline = label_of(own.headline);
+    own.cause = label_of(own.cause);
     for (PlainAnswer::Step& step : own.steps) step.text = label_of(step.text);
 }
 
@@ -165,19 +236,6 @@ std::string Problems::headline() const {
     const std::string& text = diagnosis_ ? diagnosis_->headline : problem().example;
     if (problem().question.check == "vacuous") return diagnosis_ ? "" : text;
     return text == title_of(problem()) ? "" : text;
-}
-
-std::vector<std::string> Problems::harmed_records() const {
-    constexpr std::size_t count = 6;
-    std::vector<std::string> records;
-    for (const Harm& harm : recording_->harms()) {
-        if (records.size() == count) break;
-        if (harm.record.number.value == 0 || !belongs(harm, problem(), false)) continue;
-        std::string name = to_string(harm.record, recording_->names());
-        if (std::ranges::count(records, name) == 0) records.push_back(std::move(name));
-    }
-    if (records.size() == 1) records.clear();
-    return records;
 }
 
 const std::vector<std::string>& Problems::shown_records() const {
@@ -201,12 +259,26 @@ const Harm* Problems::shown_harm() const {
 }
 
 trace::EventId Problems::event() const {
+    trace::EventId last = first_sight();
+    // A tested program's account has its own moment.
+    if (last == trace::no_event || problem().question.check == crash_test_check) return last;
+    // A picture before the last step, or between two events of one instant, is half done.
+    if (diagnosis_ && !diagnosis_->steps.empty() && record_.empty() &&
+        diagnosis_->steps.back().time <= played_until(recording_->scenario()))
+        last = std::max(last, diagnosis_->steps.back().event);
+    TraceReader reader(recording_->store());
+    const std::size_t after = reader.lower_bound(time_of(last) + core::nanoseconds(1));
+    return after == 0 ? last : std::max(last, reader.at(after - 1).id);
+}
+
+trace::EventId Problems::first_sight() const {
     if (const Harm* harm = shown_harm()) {
         trace::EventId last = harm->since;
         if (!record_.empty()) return last;
         // Only then does the score have the number in the title.
         for (const Harm& other : recording_->harms())
-            if (belongs(other, problem(), false)) last = std::max(last, other.since);
+            if (belongs(other, problem(), false) && was_played(other))
+                last = std::max(last, other.since);
         return last;
     }
     if (problem().event != trace::no_event) return problem().event;
@@ -222,21 +294,20 @@ void Problems::fold_the_rest(stage::Options& options) const {
     const auto names_any = [](const std::string& text, const auto& nodes) {
         return std::ranges::any_of(nodes, [&](const auto& node) { return text.contains(node.id); });
     };
-    bool needs_replicas = names_any(diagnosis_->cause, cluster.brokers);
+    bool needs_replicas = false;
     bool needs_controllers = names_any(diagnosis_->cause, cluster.controllers);
     TraceReader reader(recording_->store());
     for (const PlainAnswer::Step& step : diagnosis_->steps) {
         options.steps.emplace_back(step.event, step.text);
         const trace::Event& event = reader.at(reader.lower_bound(step.event));
-        // One log shows a write as well as three do.
-        needs_replicas |= names_any(step.text, cluster.brokers) &&
-                          !std::holds_alternative<trace::BatchAppended>(event.payload);
+        needs_replicas |= names_any(step.text, cluster.brokers) && !serves_a_client(event);
         needs_controllers |= names_any(step.text, cluster.controllers);
         if (const auto partition = field(event, "partition", recording_->names()))
             options.subjects.insert(*partition);
         for (const std::string& node : recording_->scenario().node_ids())
             if (step.text.contains(node)) options.subjects.insert(node);
     }
+    options.steps_run = recording_->hash();
     options.folds_controllers = !needs_controllers;
     // Only the flow has cards for direct calls.
     if (!recording_->scenario().services.empty() &&
@@ -249,14 +320,13 @@ void Problems::fold_the_rest(stage::Options& options) const {
             return one.consumer && scene::uses_topic(one, topic);
         }) <= 2)
         options.set(stage::Layer::effects, true);
-    // A stall or a loss in the log is a matter of replicas, whoever the steps name.
+    // A stall has no harm to a record. It is a matter of replicas, whoever the steps name.
     const Harm* harm = shown_harm();
-    if (needs_replicas || harm == nullptr || !harm->is_on_a_card() ||
-        harm->kind == Harm::Kind::lost)
-        return;
+    if (needs_replicas || harm == nullptr || !is_about_one_log(*harm)) return;
     options.set(stage::Layer::replicas, false);
     // Where its commit is in its loop decides what a consumer repeats or skips.
-    if (harm->kind == Harm::Kind::processed_twice || harm->kind == Harm::Kind::skipped)
+    if (harm->kind == Harm::Kind::processed_twice || harm->kind == Harm::Kind::skipped ||
+        (harm->kind == Harm::Kind::finding && harm->check == Check::commit_ahead))
         if (std::ranges::count_if(recording_->scenario().clients, [](const scenario::Client& one) {
                 return one.consumer.has_value();
             }) == 1)
@@ -326,9 +396,15 @@ stage::Options Problems::staging() const {
         return partition && !partition->starts_with("__") &&
                cause::topic_of(*partition) != cause::topic_of(options.zoom);
     };
-    if (partitions <= partitions_few ||
-        (diagnosis_ && std::ranges::any_of(diagnosis_->steps, is_elsewhere)))
-        options.zoom.clear();
+    // But a topic that no step names, and that no processor feeds, only takes room.
+    const auto emits = [](const scenario::Client& one) {
+        return one.consumer && !one.consumer->process.emit.empty();
+    };
+    const bool has_one_topic = !diagnosis_ || recording_->scenario().cluster.topics.size() <= 1 ||
+                               std::ranges::any_of(recording_->scenario().clients, emits);
+    if (partitions <= partitions_few && !options.zoom.empty())
+        options.zoom = has_one_topic ? "" : std::string(cause::topic_of(options.zoom));
+    if ((diagnosis_ && std::ranges::any_of(diagnosis_->steps, is_elsewhere))) options.zoom.clear();
     // Without this layer, the work on a partition is drawn in its current owner.
     std::set<trace::Name> workers;
     for (std::size_t i = 0; diagnosis_ && i < diagnosis_->steps.size(); ++i)

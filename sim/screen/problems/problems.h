@@ -44,11 +44,12 @@ public:
     /// been dealt with. `no_event`: at its start.
     trace::EventId opening() const;
 
+    /// Whether the cursor is on the chosen problem, and so should follow it if it moves.
+    bool is_shown_at(trace::EventId now) const { return chosen_ && now == event(); }
+
     // These are about the chosen problem. Pre: there is one.
     /// A sentence about its example; empty if its title says the same.
     std::string headline() const;
-    /// The first few of the records that it harmed; none if there is only one.
-    std::vector<std::string> harmed_records() const;
     /// The event after which it can be seen.
     trace::EventId event() const;
     /// Zooms to its partition, and keeps its records in view.
@@ -59,10 +60,13 @@ public:
     std::optional<std::size_t> step_at(trace::EventId now) const;
 
 private:
+    void count_records(ListedProblem& problem) const;
+    bool was_played(const Harm& harm) const;
     const ListedProblem& problem() const;
     std::optional<std::size_t> problem_of(const Harm& harm) const;
     const std::vector<std::string>& shown_records() const;
     const Harm* shown_harm() const;
+    trace::EventId first_sight() const;
     void fold_the_rest(stage::Options& options) const;
     core::Instant time_of(trace::EventId event) const;
 

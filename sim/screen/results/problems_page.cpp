@@ -2,6 +2,7 @@
 
 #include <set>
 #include "core/base/assert.h"
+#include "sim/screen/document/run_document.h"
 #include "sim/screen/files/opening.h"
 #include "sim/screen/problems/problem_words.h"
 #include "sim/tell/report/account_text.h"
@@ -59,7 +60,7 @@ private:
     void details(const ListedProblem& problem) {
         const Diagnosis* diagnosis = problems_.diagnosis();
         // The title and the steps say the same, unless the user has asked about one record.
-        const bool is_told = problem.count > 0 && diagnosis != nullptr &&
+        const bool is_told = problem.count + problem.records_harmed > 0 && diagnosis != nullptr &&
                              !diagnosis->cause.empty() && !diagnosis->steps.empty() &&
                              problems_.record().empty();
         if (!is_told) page_.add_text(problems_.headline(), Tone::plain, "headline");
@@ -71,12 +72,11 @@ private:
             progress();
         else if (diagnosis != nullptr && (!diagnosis->advice.empty() || state_.was_canceled))
             fix(*diagnosis);
-        if (const std::vector<std::string> records = problems_.harmed_records(); !records.empty()) {
-            Block& grid = page_.add(Kind::grid);
-            for (const std::string& record : records)
-                grid.add(Kind::button, "record-" + record, problems_.label_of(record),
-                         {Verb::ask_about_record, record});
-        }
+        if (problem.records_later > 0)
+            page_.add_text(say_("After the sandbox's latest moment, this run ends your faults. "
+                                "Records harmed then: {}.",
+                                problem.records_later),
+                           Tone::quiet, "later");
         if (!can_be_rerun(problem)) return;
         page_
             .add(Kind::button, "link", say_("All reruns and Kafka's logs"),
@@ -103,7 +103,6 @@ private:
             : state_.reruns > 0 ? say_("Looking for the cause and a fix: rerun {}", state_.reruns)
                                 : say_("Looking for the cause and a fix…");
         Block& card = page_.add(Kind::card, "diagnosing");
-        card.tone = Tone::primary;
         card.add_text(doing);
         card.add(Kind::progress).label = doing;
         card.add(Kind::row).add(Kind::button, "cancelDiagnosis", say_("Cancel"),
@@ -112,10 +111,9 @@ private:
 
     void fix(const Diagnosis& diagnosis) {
         Block& card = page_.add(Kind::card, "fix");
-        card.tone = Tone::primary;
         card.add_text(say_("Fix: ") + diagnosis.advice, Tone::title, "advice");
         card.add_text(diagnosis.result);
-        card.add_text(diagnosis.caveats, Tone::quiet);
+        card.add_text(diagnosis.cost, Tone::quiet, "cost");
         if (diagnosis.fix) {
             Block& buttons = card.add(Kind::row);
             buttons.add(Kind::button, "applyFix", say_("Apply and replay"), {Verb::apply_fix})
@@ -125,6 +123,7 @@ private:
             card.add(Kind::row).add(Kind::button, "findFix", say_("Look for a fix"),
                                     {Verb::find_fix});
         }
+        card.add_text(diagnosis.caveats, Tone::quiet);
         if (!problems_.recording()->was_served())
             card.add(Kind::button, "searchFaults", say_("Search for other failures"),
                      {Verb::open_search})
@@ -175,6 +174,10 @@ Block problems_page(const Recording& run, const Problems* problems, const Proble
                           : is_truncated(run) ? truncated_notice
                                               : msg("Problems are listed when the run has ended.")),
                       Tone::quiet);
+        return page;
+    }
+    if (is_stand_in(run.scenario())) {
+        page.add_text(say("Nothing has run yet. Correct the mistake in the text."), Tone::quiet);
         return page;
     }
     ASSERT(problems->recording().get() == &run, "the problems are those of the run that is shown");

@@ -73,6 +73,7 @@ std::string Viewer::shown() const {
     std::string words = fmt::format("view={} zoom={}", std::to_underlying(view_), staging().zoom);
     for (const scenario::RecordName& record : staging().marked)
         words += fmt::format(" record={}/{}", record.client, record.number);
+    if (!staging().focus.empty()) words += " found=1";
     for (const std::string& layer : layer_choices()) words += " layer=" + layer;
     return words;
 }
@@ -104,6 +105,7 @@ void Viewer::show_again(std::string_view shown) {
             presses.push_back(fmt::format("button:{}:{}", value.front() == '+' ? "show" : "hide",
                                           value.substr(1)));
     }
+    if (!word_in(shown, "found").empty()) wanted.focus = wanted.marked;
     restage(wanted);
     for (const std::string& press : presses) choices_.press(press);
 }

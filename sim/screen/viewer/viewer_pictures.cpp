@@ -36,6 +36,9 @@ scene::DrawList Viewer::draw_stage(const Pane& pane, const scene::Look& look) {
     options.has_controls = pane.has_controls;
     // The choices outlive the recording that they were made for.
     if (options.program != nullptr) options.program = pane.run.recording().program();
+    // A run with the fix, or with another action, keeps the layout but has other steps.
+    if (options.steps_run != pane.run.recording().hash())
+        for (auto& [event, text] : options.steps) event = trace::no_event;
     if (!pane.has_controls) options.tool.reset();
     if (pane.run.recording().was_served() && !is_live_) options.tools.emplace();
     if (is_document_) {
@@ -49,6 +52,9 @@ scene::DrawList Viewer::draw_stage(const Pane& pane, const scene::Look& look) {
     else
         options = aim(pane.run).with_targets(std::move(options));
     if (!pane.is_animated) return stage::draw(pane.run.moment(), look, options);
+    for (const Playhead* one : {&pane.run, pane.other})
+        if (one != nullptr && one->playing() && !one->reduces_motion())
+            options.pace = one->skipping() ? stage::Pace::skipping : stage::Pace::playing;
     const std::uint64_t setup = core::hash64(options.zoom);
     // Themes live as long as the program, but the language is a view of the host's text.
     return pane.run.frame(

@@ -45,7 +45,8 @@ std::string table_html(const CoverageTable& table, std::size_t number,
         text += fmt::format(R"(<th scope="col">{}</th>)", column);
     text += "</tr></thead>\n<tbody>\n";
     for (const CoverageTable::Row& row : table.rows) {
-        text += fmt::format(R"(<tr><th scope="row">{}</th>)", page_text(row.title));
+        text += fmt::format(R"(<tr><th scope="row" title="{}">{}</th>)", page_text(row.step),
+                            page_text(row.title));
         for (const auto& [words, runs] : row.cells) {
             if (runs.failed > 0) replays.insert(runs.first_failed);
             text +=

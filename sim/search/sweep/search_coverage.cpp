@@ -3,6 +3,7 @@
 #include "sim/language/plural.h"
 #include "sim/language/speech.h"
 #include "sim/search/sweep/step_kinds.h"
+#include "sim/search/sweep/step_words.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -64,6 +65,13 @@ constexpr auto coverage_columns = std::to_array<CoverageColumn>({
     {"storms", msg("Storms")},
 });
 
+/// A result file from another release may have a step that has no words.
+std::string step_text(const std::string& step, const Speech& say) {
+    for (const auto& [name, words] : protocol_step_words)
+        if (name == step) return say(words);
+    return step.empty() ? say("at a random time") : step;
+}
+
 std::vector<CoverageCell> coverage_rows(const FaultsTried& tried) {
     std::vector<CoverageCell> all;
     for (const auto& [cell, runs] : tried.cells)
@@ -101,8 +109,8 @@ CoverageTable coverage_table(const FaultsTried& tried, std::string_view language
                                 : fmt::format("{}, {}", cell.topic, cell.client);
         if (label.empty()) label = say("cluster");
         CoverageTable::Row& row = table.rows.emplace_back();
-        row.title =
-            fmt::format("{}: {}", label, cell.step.empty() ? say("at a random time") : cell.step);
+        row.title = say("{}: {}", label, step_text(cell.step, say));
+        row.step = cell.step;
         for (const std::string_view sort : sorts) {
             cell.faults = sort;
             const auto found = tried.cells.find(cell);

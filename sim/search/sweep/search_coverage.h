@@ -23,6 +23,7 @@ struct CoverageTable {
     };
     struct Row {
         std::string title;
+        std::string step = {};  ///< its name, as in a result file; may be empty
         std::vector<Cell> cells = {};
     };
     std::vector<std::string> columns = {};

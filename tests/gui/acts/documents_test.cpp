@@ -26,7 +26,7 @@ protected:
     }
     std::string score(const std::string& name) {
         gui::Canvas& canvas =
-            window.sandbox() != nullptr ? *window.sandbox() : window.world().stage();
+            window.sandbox() != nullptr ? window.sandbox()->stage() : window.world().stage();
         const sim::scene::Entity* found = canvas.list().find("button:score:" + name);
         return found != nullptr ? found->description : "";
     }
@@ -38,8 +38,8 @@ protected:
 
 TEST_F(Documents, the_sandbox_keeps_its_names_score_and_tab_with_the_problems_open) {
     window.showSandbox();
-    lines({"click button:break", "wait 30s", "click button:score:lost",
-           "expect #5 was acknowledged", "click button:explain", "click button:trace",
+    lines({"wait idle", "click button:break", "wait 30s", "click button:score:lost",
+           "expect #5 was acknowledged", "click button:explain",
            "expect 1 acknowledged record lost", "expect #5", "refuse met the scenario"});
     EXPECT_EQ(score("lost"), "1");
     EXPECT_TRUE(is_on(u"sandbox"_s));
@@ -53,7 +53,7 @@ TEST_F(Documents, the_sandbox_has_every_fault_and_every_setting) {
     lines({"wait 8s", "key Space", "click node:broker-2 right",
            "choose Stall the disk of broker-2…", "choose until ended manually"});
     window.activateWindow();
-    const auto now = [&] { return window.sandbox()->sandboxScreen().status().now; };
+    const auto now = [&] { return window.sandbox()->controls().status().now; };
     const core::Instant before = now();
     lines({"expect until you use Restart on broker-2", "click button:edit", "type unclean",
            "click widget:setting:cluster.topics.orders.config.unclean.leader.election.enable",

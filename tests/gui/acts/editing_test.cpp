@@ -211,6 +211,8 @@ TEST_F(EditedFile, dragging_the_end_of_a_fault_changes_its_length_and_keeps_the_
     EXPECT_EQ(faults_in(workspace), 3U);
     workspace.undo();
     EXPECT_EQ(length_of(2), core::seconds(2));
+    lines({"wait idle", "click button:redo", "wait idle"});
+    EXPECT_GT(length_of(2), core::seconds(3));
 }
 
 TEST_F(EditedFile, a_variant_has_the_unsaved_text_the_typing_and_the_actions) {

@@ -1,10 +1,13 @@
 // The sandbox in the window, by mouse and by keys.
 
+#include "gui/panels/results/problems_panel.h"
 #include "gui/sandbox/sandbox_page.h"
 #include "sim/picture/scene/drawing/sketch.h"
 #include "sim/scenario/load.h"
 #include "tests/gui/support/scripted_window.h"
 
+#include <QPushButton>
+#include <QScrollArea>
 #include <QTemporaryDir>
 
 namespace brokerscope::tests {
@@ -16,7 +19,7 @@ protected:
         window.showSandbox();
         line(QStringLiteral("wait idle"));
     }
-    const sim::sandbox::Sandbox& model() { return window.sandbox()->sandboxScreen().sandbox(); }
+    const sim::sandbox::Sandbox& model() { return window.sandbox()->controls().sandbox(); }
 };
 
 TEST_F(SandboxWindow, the_course_the_library_and_search_are_one_click_away) {
@@ -39,6 +42,12 @@ TEST_F(SandboxWindow, keys_alone_crash_a_broker_and_undo_it) {
     EXPECT_EQ(model().now(), stopped);
 }
 
+TEST_F(SandboxWindow, dragging_the_end_of_a_crash_restarts_the_broker_earlier) {
+    lines({"click button:crash", "click node:broker-1", "wait 10s", "key Space",
+           "drag fault-end:0 -150,0", "wait 1s"});
+    EXPECT_TRUE(model().run().is_running("broker-1"));
+}
+
 TEST_F(SandboxWindow, a_typed_key_is_in_the_saved_scenario) {
     const QTemporaryDir folder;
     const QString path = folder.filePath(QStringLiteral("mine.yaml"));
@@ -53,12 +62,31 @@ TEST_F(SandboxWindow, a_typed_key_is_in_the_saved_scenario) {
 
 TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
     lines({"click button:break", "wait idle", "wait 30s", "click button:score:lost",
-           "click button:explain", "wait idle", "expect #5 was acknowledged",
-           "expect before the record was replicated", "click button:step:0", "expect stores #5",
-           "click button:trace", "wait idle", "expect acknowledged record"});
+           "expect #5 was acknowledged", "click button:explain", "wait idle",
+           "expect before the record was replicated", "click button:step-1", "expect stores #5",
+           "expect acknowledged record"});
     EXPECT_TRUE(workspace.followed().starts_with("producer-1/"));
     lines({"click button:sandbox", "key Escape"});
     EXPECT_GT(model().account().scores()[sim::Score::lost], 0) << "the sandbox is as it was left";
+}
+
+TEST_F(SandboxWindow, explain_counts_what_the_score_did_and_says_what_follows) {
+    lines({"seek 14.4s", "click button:crash", "click node:broker-1", "seek +8s",
+           "click button:restart", "click node:broker-1", "seek +20s", "click button:isolate",
+           "click node:broker-2", "seek +15s", "click button:score:lost"});
+    const std::int64_t lost = model().account().scores()[sim::Score::lost];
+    ASSERT_GT(lost, 0);
+    lines({"click button:explain", "wait idle"});
+    const sim::ListedProblem& problem = window.problems().problems()->list().front();
+    EXPECT_EQ(problem.records_harmed, lost);
+    EXPECT_GT(problem.records_later, 0);
+    lines({"expect this run ends your faults"});
+}
+
+TEST_F(SandboxWindow, explain_calls_no_record_acknowledged_under_acks_0) {
+    lines({"click button:acks:0", "click button:break", "wait idle", "seek 30s",
+           "click button:score:lost", "click button:explain", "wait idle", "expect sent record",
+           "refuse acknowledged record", "refuse Acked:"});
 }
 
 TEST_F(SandboxWindow, a_script_seeks_in_it_and_its_clock_is_translated) {
@@ -89,20 +117,20 @@ TEST_F(SandboxWindow, a_saved_sandbox_reopens_with_its_controls) {
 
 TEST_F(SandboxWindow, the_next_start_continues_the_sandbox_until_it_is_reset) {
     const auto brokers_at_start = [&](bool is_scripted) {
-        return gui::SandboxPage(workspace, is_scripted, nullptr)
-            .sandboxScreen()
+        return gui::SandboxPage(workspace, window.commands(), is_scripted, nullptr)
+            .controls()
             .sandbox()
             .deployment()
             .brokers();
     };
-    gui::SandboxPage idle(workspace, false, nullptr);
-    gui::SandboxPage used(workspace, false, nullptr);
+    gui::SandboxPage idle(workspace, window.commands(), false, nullptr);
+    gui::SandboxPage used(workspace, window.commands(), false, nullptr);
     used.press("button:brokers:+");
     used.keep();
     idle.keep();
     EXPECT_EQ(brokers_at_start(false), 3);
     EXPECT_EQ(brokers_at_start(true), 2);
-    gui::SandboxPage restored(workspace, false, nullptr);
+    gui::SandboxPage restored(workspace, window.commands(), false, nullptr);
     used.press("button:brokers:+");
     used.keep();
     restored.keep();
@@ -110,6 +138,36 @@ TEST_F(SandboxWindow, the_next_start_continues_the_sandbox_until_it_is_reset) {
     used.press("button:reset");
     used.keep();
     EXPECT_EQ(brokers_at_start(false), 2);
+}
+
+TEST_F(SandboxWindow, the_actions_that_a_rewind_replaces_are_in_the_recent_files) {
+    lines({"wait 6s", "click button:crash", "click node:broker-1", "wait 1s", "key Shift+Left"});
+    window.setManualTime(false);
+    lines({"click button:consumers:+"});
+    window.setManualTime(true);
+    line(QStringLiteral("open ") + workspace.settings().text(QStringLiteral("recent")));
+    ASSERT_NE(window.sandbox(), nullptr);
+    EXPECT_FALSE(model().run().is_running("broker-1"));
+}
+
+TEST_F(SandboxWindow, every_control_is_in_the_window_and_a_callout_does_not_move_the_stage) {
+    for (const char* size : {"resize 1920x1080", "resize 960x540", "resize 1366x768"}) {
+        lines({size});
+        const QRect stage = window.sandbox()->stage().geometry();
+        lines({"click node:broker-1", "expect Leader of"});
+        EXPECT_EQ(window.sandbox()->stage().geometry(), stage) << size;
+        lines({"click button:dismiss", "click button:more"});
+        EXPECT_GE(window.sandbox()->stage().height(), 240) << size;
+        for (auto* button : window.sandbox()->findChildren<QPushButton*>())
+            if (button->isVisible()) {
+                window.sandbox()
+                    ->findChild<QScrollArea*>(QString(), Qt::FindDirectChildrenOnly)
+                    ->ensureWidgetVisible(button, 0, 0);
+                EXPECT_EQ(button->visibleRegion().boundingRect(), button->rect())
+                    << size << " " << gui::fromQt(button->objectName());
+            }
+        lines({"click button:more"});
+    }
 }
 
 TEST_F(SandboxWindow, a_replay_has_the_same_faults_keys_and_transport_bar) {

@@ -37,7 +37,7 @@ TEST_F(StageSpace, a_toast_never_covers_the_stage) {
     expectToastsClearOf(window.world());
     window.showSandbox();
     lines({"wait idle"});
-    expectToastsClearOf(*window.sandbox());
+    expectToastsClearOf(window.sandbox()->stage());
 }
 
 TEST_F(StageSpace, more_branches_take_no_more_height_and_all_can_be_reached) {

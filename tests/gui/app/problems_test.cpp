@@ -86,6 +86,28 @@ TEST_F(ProblemsOnScreen, a_file_opens_on_its_loss_with_the_cause_and_the_whole_t
     EXPECT_FALSE(has("node:clickstream"));
 }
 
+TEST_F(ProblemsOnScreen, the_current_step_and_the_fix_of_every_scenario_are_in_view) {
+    const auto expect_in_view = [&](const std::string& what) {
+        for (const auto* button : window.problems().findChildren<QAbstractButton*>()) {
+            const QString name = button->objectName();
+            if (name != u"applyFix"_s && !(name.startsWith(u"step-"_s) && button->isChecked()))
+                continue;
+            EXPECT_EQ(button->visibleRegion().boundingRect(), button->rect())
+                << what << ": " << gui::fromQt(name);
+        }
+    };
+    for (const sim::LibraryEntry& entry : sim::list_library(sim::library_folder()))
+        for (const std::string language : {"en", "zh"}) {
+            workspace.setLanguage(language, gui::Workspace::Keeps::for_now);
+            line(language == "en" ? u"open "_s + gui::toQt(entry.id) : u"wait idle"_s);
+            // A lower window has room for the title and the cause, and scrolls to the rest.
+            for (const std::string size : {"1920x1080", "1366x768"}) {
+                line(gui::toQt("resize " + size));
+                expect_in_view(fmt::format("{}, {}, {}", entry.id, language, size));
+            }
+        }
+}
+
 TEST_F(ProblemsOnScreen, counts_and_lost_records_can_be_clicked) {
     open("marketplace.yaml");
     lines({"click button:score:sent", "expect 117 booked once",

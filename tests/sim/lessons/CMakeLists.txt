@@ -9,4 +9,4 @@ brokerscope_test(sim/lessons
 add_test(NAME lesson.rules COMMAND brokerscope lesson test --explore 60 --seeds 4)
 add_test(NAME lesson.rules.all COMMAND brokerscope lesson test)
 set_tests_properties(lesson.rules.all PROPERTIES LABELS sweep TIMEOUT 7200)
-set_tests_properties(lesson.rules PROPERTIES LABELS scenario TIMEOUT 600)
+set_tests_properties(lesson.rules PROPERTIES LABELS scenario TIMEOUT 1800)

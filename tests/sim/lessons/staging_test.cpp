@@ -6,10 +6,12 @@
 #include "sim/lessons/play/player.h"
 #include "sim/lessons/play/steering.h"
 #include "sim/picture/stage/stage.h"
+#include "sim/session/library.h"
 #include "tests/sim/lessons/lessons.h"
 #include "tests/sim/picture/stage/reading.h"
 #include "tests/support/paths.h"
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include <algorithm>
@@ -59,6 +61,53 @@ TEST(Story, the_first_chapter_shows_the_orders_that_fail_and_those_that_wait) {
                                                  HasSubstr("Charged: 2 #1 #2")));
     EXPECT_THAT(stage_of(player, true),
                 testing::AllOf(HasSubstr("2 waiting"), HasSubstr("#1 #2 #3 #4")));
+}
+
+/// What cannot be read in one run of the player's step, on a stage of this size.
+std::vector<std::string> faults_of(const LessonPlayer& player, bool is_second, scene::Size size,
+                                   double least_card, std::string_view language) {
+    const Target target = player.target();
+    const stage::Options staging = shown_by(player).staging;
+    // A phone shows one of two runs at a time.
+    if (target.beside != nullptr && size.width > 700)
+        (staging.shown.has(stage::Layer::flow) ? size.height : size.width) /= 2;
+    if (target.beside != nullptr) size.height -= 22;
+    Playhead playhead(is_second ? target.beside : target.recording);
+    playhead.seek((is_second ? target.stop_beside : target.stop).event);
+    const scene::DrawList list = scene::without_messages(
+        stage::draw(playhead.moment(), {scene::light_theme(), language, size}, staging));
+    std::vector<std::string> found = scene::unreadable_in(list);
+    double least = 1e9;
+    for (const scene::Entity& one : list.entities)
+        if (one.kind == scene::EntityKind::record) least = std::min(least, one.bounds.height);
+    // A low stage and half of a stage are scaled down, so that they still have every node.
+    if (least < least_card) found.push_back(fmt::format("a card is {:.0f} high", least));
+    return found;
+}
+
+TEST(Story, every_step_can_be_read_at_every_size_in_both_languages) {
+    // Those of the stage in windows of 1920×1080, 1366×768 and 960×540, and on a phone of 375×553.
+    // Each with its least card.
+    constexpr std::pair<scene::Size, double> sizes[] = {
+        {{1920, 760}, 36}, {{1366, 500}, 31.5}, {{960, 300}, 18.5}, {{375, 230}, 13.5}};
+    int chapters = 0;
+    for (const LibraryEntry& entry : list_library(library_folder())) {
+        if (!entry.id.starts_with("shop-")) continue;
+        ++chapters;
+        const Lesson chapter = load_lessons(read_file(entry.path), entry.path).value().front();
+        LessonPlayer player(prepare(chapter).value());
+        for (std::size_t step = 0; step < chapter.steps.size(); ++step) {
+            player.stand_at(step);
+            for (const auto& [size, least] : sizes)
+                for (const char* language : {"en", "zh"})
+                    for (int side = 0; side < (player.target().beside != nullptr ? 2 : 1); ++side)
+                        for (const std::string& fault :
+                             faults_of(player, side == 1, size, least, language))
+                            ADD_FAILURE() << chapter.id << ", step " << step + 1 << ", " << language
+                                          << ", " << size.width << ": " << fault;
+        }
+    }
+    EXPECT_EQ(chapters, 7);
 }
 
 TEST(Story, a_crash_in_a_challenge_lasts_as_long_as_the_solution_needs) {

@@ -272,6 +272,34 @@ TEST_F(KeptWork, a_variant_keeps_its_file_through_an_edit_a_minimized_run_and_a_
     EXPECT_EQ(run()["variant"], "safe");
 }
 
+TEST_F(KeptWork, a_link_has_the_found_record_its_event_and_the_zoom_of_the_axis) {
+    open({{"text", text_of("../screen/marketplace.yaml")}});
+    call("press", {{"entity", "button:find"}});
+    call("enter", {{"text", "order 17"}});
+    call("found", {{"index", 0}});
+    const auto shown = [&] {
+        return call("frame", {{"width", 1046}, {"height", 700}, {"barWidth", 1366}});
+    };
+    shown();
+    call("press", {{"entity", "button:axis:+"}});
+    const Json before = shown();
+    reload();
+    EXPECT_EQ(shown()["panes"], before["panes"]);
+    EXPECT_EQ(shown()["timeline"], before["timeline"]);
+}
+
+TEST_F(KeptWork, a_reload_keeps_the_key_and_the_value_that_were_typed) {
+    open({{"sandbox", ""}});
+    for (const char* name : {"key", "value"}) {
+        call("press", {{"entity", fmt::format("button:{}", name)}});
+        call("enter", {{"text", fmt::format("my {}", name)}});
+    }
+    reload();
+    call("press", {{"entity", "button:more"}});
+    EXPECT_THAT(frame()["state"]["controls"].dump(),
+                testing::AllOf(HasSubstr("my key"), HasSubstr("my value")));
+}
+
 TEST_F(KeptWork, a_link_shows_what_was_on_the_screen) {
     const auto expect_the_same_after_a_reload = [&] {
         const Json panes = frame()["panes"];
@@ -347,11 +375,43 @@ TEST_F(KeptWork, the_last_attempt_at_a_challenge_can_be_repeated_after_a_reload)
     EXPECT_EQ(moves()["actions"], first["actions"]);
 }
 
+TEST_F(KeptWork, the_end_of_a_fault_in_a_challenge_is_dragged_and_stays_after_a_reload) {
+    const auto play = [&](int seconds = 60) {
+        for (int second = 0; second < seconds; ++second) frame(1);
+        return call("frame",
+                    {{"seconds", 0}, {"width", 1366}, {"height", 700}, {"barWidth", 1366}});
+    };
+    const auto actions = [&] {
+        const Json file = Json::parse(call("answers")["text"].get<std::string>());
+        return file["lessons"]["the-log"]["steps"].back()["actions"];
+    };
+    open({{"lesson", "the-log"}, {"step", 1000}});
+    call("press", {{"entity", "button:crash"}});
+    call("press", {{"entity", "node:billing"}});
+    ASSERT_THAT(play(1).dump(), HasSubstr("fault-end:0"));
+    const Json first = actions();
+    call("press", {{"entity", "fault-end:0"}, {"across", 0.13}});
+    EXPECT_FALSE(call("drop").contains("error"));
+    play();
+    const Json shorter = actions();
+    ASSERT_EQ(shorter.size(), 1U);
+    EXPECT_NE(shorter, first);
+    EXPECT_THAT(shorter.dump(), HasSubstr("for: "));
+    reload();
+    call("look", {{"language", "en"}});
+    const Json action = part_of(frame()["state"]["lesson"]["page"], "lastAttempt")["action"];
+    EXPECT_FALSE(call(action["do"], action).contains("error"));
+    EXPECT_THAT(play().dump(), HasSubstr("billing crashed"));
+    EXPECT_EQ(actions(), shorter);
+}
+
 TEST_F(KeptWork, a_problem_opens_where_the_score_has_its_number_and_names_records_as_cards_do) {
     open({{"file", source_path("tests/inputs/files/screen/chain.yaml")}});
     call("diagnose");
     const Json problems = frame()["state"]["problems"];
-    EXPECT_EQ(part_of(problems, "problem-1")["text"], "8 records processed more than once");
+    EXPECT_EQ(part_of(problems, "problem-1")["text"], "8 records emailed twice");
+    EXPECT_THAT(part_of(problems, "cause").dump(),
+                HasSubstr("invoicer crashed before committing its offset"));
     EXPECT_THAT(part_of(problems, "steps").dump(), HasSubstr("mailer emails #2 again"));
     const Json drawn = frame();
     const Json& entities = drawn["panes"][0]["entities"];

@@ -22,6 +22,7 @@ struct Cargo {
     core::Offset offset{-1};  ///< of the first, in a Fetch response
     std::int32_t attempt = 1;
     core::ErrorCode error = core::ErrorCode::none;
+    trace::ContentHash content = {};  ///< of the batch, in a Produce request
 };
 
 struct History {
@@ -74,6 +75,14 @@ struct History {
         trace::EventId event;
         core::Instant time;
     };
+    /// Records that a broker has not appended or rejected yet, or that a consumer has fetched.
+    struct Arrival {
+        trace::Message message;
+        std::size_t cargo = 0;  ///< its place among those of the message
+        trace::EventId event;
+        core::Instant time;
+        trace::EventId gone = trace::no_event;  ///< only from a broker
+    };
     using ClientPartition = std::pair<trace::Name, trace::Partition>;
     /// A reader is a group, or a consumer without one.
     using ReaderPartition = std::pair<std::string, trace::Partition>;
@@ -81,6 +90,8 @@ struct History {
 
     std::map<trace::MessageId, std::vector<Cargo>> cargo;
     std::vector<LostMessage> lost;
+    std::vector<Arrival> arrivals;
+    Series<ClientPartition, std::monostate> fetch_resets;  ///< what it had fetched is discarded
 
     std::map<trace::Name, std::vector<std::uint64_t>> keys;  ///< hashes, by record number
     std::map<Batch, core::Sequence> sequences;               ///< of each batch's first record

@@ -29,12 +29,14 @@ public:
             history_.believed_leaders.set({event_.node, fact.partition}, event_, broker->broker);
         if (writer_.scenario_.cluster.fixes.is_taken_out(core::Fix::kafka_19012))
             writer_.sent_to_.emplace(fact.content, fact.partition);
+        end_wait(fact.content);
         const ProducerBatchView* own = batch(fact.batch);
         if (own == nullptr || fact.count <= 0) return;
         Cargo cargo{.partition = fact.partition,
                     .count = fact.count,
                     .attempt = fact.attempt,
-                    .error = unanswered};
+                    .error = unanswered,
+                    .content = fact.content};
         for (std::int32_t i = 0; i < std::min(cargo.count, Cargo::named_max); ++i)
             cargo.records.push_back({event_.node, trace::RecordNumber{own->records.record_at(i)}});
         auto& [time, all] = writer_.requests_[{event_.node, fact.to, fact.correlation_id}];
@@ -62,6 +64,7 @@ public:
 
     void operator()(const trace::BatchAppended& fact) {
         if (fact.role != trace::Role::leader || fact.control) return;
+        end_wait(fact.content);
         const History::Batch key{fact.partition, fact.base_offset, fact.epoch};
         if (fact.base_sequence.value >= 0) history_.sequences.try_emplace(key, fact.base_sequence);
         const auto [first, last] = writer_.sent_to_.equal_range(fact.content);
@@ -108,7 +111,24 @@ public:
         if (request == writer_.requests_.end()) return;
         // A fault can respond in place of the broker. Its error is then not known, but it is one.
         history_.cargo[fact.message] = request->second.second;
-        if (!is_request) writer_.requests_.erase(request);
+        if (is_request) return;
+        for (const Cargo& cargo : request->second.second) end_wait(cargo.content);
+        writer_.requests_.erase(request);
+    }
+    void operator()(const trace::MessageDelivered& fact) {
+        const auto all = history_.cargo.find(fact.message);
+        const bool is_request = fact.kind == trace::Kind::request;
+        const NodeView* receiver = view_.node(fact.to);
+        if (all == history_.cargo.end() || receiver == nullptr ||
+            (!is_request && (fact.api != core::ApiKey::fetch || receiver->registered)))
+            return;
+        for (std::size_t i = 0; i < all->second.size(); ++i) {
+            if (is_request) {
+                end_wait(all->second[i].content);
+                writer_.waiting_[all->second[i].content] = history_.arrivals.size();
+            }
+            history_.arrivals.push_back({fact, i, event_.id, event_.time});
+        }
     }
     void operator()(const trace::MessageLost& fact) {
         if (const MessageView* message = view_.message(fact.message))
@@ -117,12 +137,11 @@ public:
             for (const Cargo& cargo : all->second)
                 writer_.fetched_.erase({fact.to, cargo.partition});
     }
-    void operator()(const trace::PartitionAcquired& fact) {
-        writer_.fetched_.erase({event_.node, fact.partition});
+    void operator()(const trace::PartitionAcquired& fact) { forget_fetched(fact.partition); }
+    void operator()(const trace::PartitionRevoked& fact) {
+        history_.fetch_resets.add({event_.node, fact.partition}, event_, {});
     }
-    void operator()(const trace::PositionReset& fact) {
-        writer_.fetched_.erase({event_.node, fact.partition});
-    }
+    void operator()(const trace::PositionReset& fact) { forget_fetched(fact.partition); }
 
     template <class Fact>
     void operator()(const Fact&) {}
@@ -147,6 +166,15 @@ private:
         if (of == nullptr) return;
         for (const RecordRun& run : of->records.runs())
             add(step, trace::RecordNumber{run.first}, run.count, error);
+    }
+
+    void end_wait(trace::ContentHash content) {
+        if (const auto known = writer_.waiting_.extract(content))
+            history_.arrivals[known.mapped()].gone = event_.id;
+    }
+    void forget_fetched(trace::Partition partition) {
+        writer_.fetched_.erase({event_.node, partition});
+        history_.fetch_resets.add({event_.node, partition}, event_, {});
     }
 
     void end_process() {

@@ -53,6 +53,7 @@ private:
     std::map<History::ClientPartition, core::Offset> fetched_;
     /// By leader and share consumer: what the next ShareFetch response carries.
     std::map<std::pair<trace::Name, trace::Name>, std::vector<Cargo>> acquired_;
+    std::map<trace::ContentHash, std::size_t> waiting_;  // in `arrivals`
     std::multimap<trace::ContentHash, trace::Partition> sent_to_;
     std::map<trace::Name, Consumer> consumers_;
 };

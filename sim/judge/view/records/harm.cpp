@@ -2,8 +2,9 @@
 
 #include "core/base/assert.h"
 
-#include <set>
+#include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace brokerscope::sim {
 
@@ -33,15 +34,23 @@ std::int64_t& counter_for(Harm::Kind kind, HarmCounts& counts) {
 
 HarmCounts count_harm(std::span<const Harm> harms, core::trace::EventId event) {
     HarmCounts counts;
-    std::set<std::pair<const std::int64_t*, RecordId>> counted;
+    using Counted = std::pair<std::int64_t*, std::vector<RecordId>>;
+    std::vector<Counted> records;
     for (const Harm& harm : harms) {
         if (!harm.holds_at(event)) break;
         if (harm.kind == Harm::Kind::finding) {
             counts.findings[std::to_underlying(harm.check)] += harm.count;
             continue;
         }
-        std::int64_t& counter = counter_for(harm.kind, counts);
-        if (counted.emplace(&counter, harm.origin).second) ++counter;
+        std::int64_t* counter = &counter_for(harm.kind, counts);
+        const auto known = std::ranges::find(records, counter, &Counted::first);
+        (known != records.end() ? *known : records.emplace_back(counter, 0))
+            .second.push_back(harm.origin);
+    }
+    // Each frame counts them, and they come mostly in order.
+    for (auto& [counter, own] : records) {
+        if (!std::ranges::is_sorted(own)) std::ranges::sort(own);
+        *counter = std::ranges::unique(own).begin() - own.begin();
     }
     return counts;
 }

@@ -144,7 +144,7 @@ struct Sprite {
     enum class Kind : std::uint8_t {
         frame,    ///< it slides and stretches, and its contents change immediately
         token,    ///< it also fades in, out, and from one look to the next
-        message,  ///< a token that travels in the stills too
+        message,  ///< it travels in the stills, so it is always where they have it
     };
     Kind kind = Kind::token;
     std::uint64_t id = 0;

@@ -80,6 +80,13 @@ std::string harm_name(const Harm& harm, std::string_view language) {
     return for_count(row->words, 1, language);
 }
 
+bool is_minor_finding(const Harm& harm) {
+    return harm.kind == Harm::Kind::finding &&
+           std::ranges::any_of(check_words, [&](const CheckWords& row) {
+               return row.check == harm.check && row.is_minor;
+           });
+}
+
 std::string harm_id(Harm::Kind kind, Check check) {
     if (kind == Harm::Kind::finding) return std::string(check_name(check));
     std::string id = harm_name({.kind = kind}, "en");

@@ -11,6 +11,9 @@ namespace brokerscope::sim::scene {
 /// `withdrawn`, or for a finding `torn transaction`.
 std::string harm_name(const Harm& harm, std::string_view language);
 
+/// As `OtherHarm::is_minor`.
+bool is_minor_finding(const Harm& harm);
+
 /// The same in every language. `check` only counts for a finding.
 std::string harm_id(Harm::Kind kind, Check check);
 

@@ -13,6 +13,7 @@ struct TimeAxisPlace {
     double width = 1;
     core::Instant from;
     core::Duration span;
+    core::Instant cursor;
 
     double right() const { return left + width; }
     double x_of(core::Instant time) const {

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <ranges>
 #include <utility>
 
@@ -49,7 +50,8 @@ public:
     TimelinePainter(const TimelineState& state, const Look& look, double left, double right)
         : state_(state), theme_(look.theme), easel_(look), clock_left_(left) {
         const double axis_left = left + (look.size.width < 620 ? 84 : 108);
-        axis_ = {axis_left, std::max(right - axis_left, 1.0), state.start, span_of(state)};
+        axis_ = {axis_left, std::max(right - axis_left, 1.0), state.start, span_of(state),
+                 state.cursor};
         bottom_ = timeline_height + (track_height * static_cast<double>(state.tracks.size()));
     }
 
@@ -65,12 +67,18 @@ public:
         for (double top = timeline_height; const Track& track : state_.tracks)
             paint_track(easel_, axis_, track, std::exchange(top, top + track_height));
         std::vector<const TimelineMark*> signs;
-        for (const TimelineMark& mark : state_.marks) {
-            if (mark.time > state_.horizon ||
-                !axis_.shows(mark.time, mark.until.value_or(mark.time)))
-                continue;
-            if (!paint_bar(mark)) signs.push_back(&mark);
-        }
+        for (const TimelineMark& mark : state_.marks)
+            if (mark.time <= state_.horizon &&
+                axis_.shows(mark.time, mark.until.value_or(mark.time)))
+                signs.push_back(&mark);
+        // A short bar and its handle lie on top of a long one, and its label is placed first.
+        std::ranges::stable_sort(signs, std::greater{}, [](const TimelineMark* mark) {
+            return mark->until.value_or(mark->time) - mark->time;
+        });
+        std::erase_if(signs, [&](const TimelineMark* mark) { return paint_bar(*mark); });
+        std::ranges::reverse(labels_);
+        for (const auto& [handle, entity] : handles_)
+            easel_.box(handle, 3, {theme_.panel}, {theme_.ink, 1.5}, entity);
         const double x = axis_.x_of(state_.cursor);
         easel_.box({x - 2, row_top - 4, 4, bottom_ - row_top + 3}, 2, {theme_.attention},
                    {theme_.ink, 1}, ground_);
@@ -85,6 +93,8 @@ private:
         std::string text;
         bool is_of_bar = false;
         bool is_harm = false;
+        int signs = 1;
+        std::size_t bar = 0;  ///< in `bars_`, if it is of one
     };
 
     static TextStyle small(Colour colour, Align align = Align::left) {
@@ -147,13 +157,19 @@ private:
         // Only its start is the event, so that a click further on can still seek.
         entity_of(mark, {left - 4, bar.y, 8, bar.height}, {}, label_of(mark));
         easel_.box(bar, 4, {theme_.frame}, {theme_.edge, 1, Dash::dashed}, ground_);
-        labels_.push_back({left, bar.right(), label_of(mark), true});
+        easel_.box({left, bar.y + 1, 2, bar.height - 2}, 0, {theme_.quiet}, {}, ground_);
+        labels_.push_back({.from = left,
+                           .to = bar.right(),
+                           .text = label_of(mark),
+                           .is_of_bar = true,
+                           .bar = bars_.size()});
+        bars_.emplace_back(left, bar.right());
         if (!has_handle) return true;
         const Rect handle{bar.right() - 4, bar.y + 2, 8, bar.height - 4};
-        easel_.box(handle, 3, {theme_.panel}, {theme_.ink, 1.5},
-                   easel_.entity(EntityKind::mark, end_entity(mark), handle.inset(-3),
-                                 easel_.say("Drag to end it earlier or later"),
-                                 fmt::format("{}, {}", label_of(mark), clock_text(*mark.until))));
+        handles_.emplace_back(
+            handle, easel_.entity(EntityKind::mark, end_entity(mark), handle.inset(-3),
+                                  easel_.say("Drag to end it earlier or later"),
+                                  fmt::format("{}, {}", label_of(mark), clock_text(*mark.until))));
         taken_.emplace_back(handle.x, handle.right());
         return true;
     }
@@ -172,14 +188,18 @@ private:
         for (auto next = marks.begin(); next != marks.end();) {
             const double reach = axis_.x_of((*next)->time) + sign_size + 3;
             std::vector<const TimelineMark*> near;
+            MarkKind worst = (*next)->kind;
             // What follows from a harm must not take the place of its label.
             const auto belongs = [&](const TimelineMark& mark) {
                 const bool follows = mark.kind == MarkKind::violation && !near.empty() &&
-                                     gravest(near).kind >= MarkKind::lost_record;
+                                     worst >= MarkKind::lost_record;
                 return axis_.x_of(mark.time) < reach + (follows ? 90 : 0);
             };
-            while (next != marks.end() && belongs(**next)) near.push_back(*next++);
-            if (weight_of(gravest(near).kind) >= weight_of(MarkKind::fault))
+            for (; next != marks.end() && belongs(**next); ++next) {
+                near.push_back(*next);
+                if (weight_of((*next)->kind) > weight_of(worst)) worst = (*next)->kind;
+            }
+            if (weight_of(worst) >= weight_of(MarkKind::fault))
                 paint_sign_of(near);
             else
                 minor.push_back(std::move(near));
@@ -204,7 +224,12 @@ private:
     void paint_sign_of(const std::vector<const TimelineMark*>& near) {
         constexpr std::size_t facts_max = 160;
         const TimelineMark& shown = gravest(near);
-        const double x = axis_.x_of(shown.time);
+        double x = axis_.x_of(shown.time);
+        // Harm often shows when a fault ends, and must not cover its handle.
+        for (const auto& [handle, entity] : handles_)
+            if (const double least = (handle.width + sign_size) / 2 + 2;
+                std::abs(x - handle.centre().x) < least)
+                x = handle.centre().x + least;
         const Rect rect{x - (sign_size / 2), row_top + 2.5, sign_size, sign_size};
         std::string facts;
         for (const TimelineMark* mark : near)
@@ -214,21 +239,40 @@ private:
         const EntityIndex entity =
             entity_of(shown, rect.inset(-2),
                       near.size() > 1 ? fmt::format(" (+{})", near.size() - 1) : "", facts);
-        easel_.ellipse(rect.inset(-1), {theme_.panel}, {}, entity);
-        if (shown.icon == Icon::none)
-            paint_sign(easel_, shown.kind, rect, entity);
-        else
-            draw_icon(easel_.of(entity), shown.icon, rect.centre(), sign_size, theme_.ink);
-        taken_.emplace_back(rect.x, rect.right());
-        // A series of the same thing has one label.
+        // A series of the same thing has one label, and after its first few signs only ticks.
+        constexpr int signs_max = 4;
         const std::string text = label_of(shown);
-        if (!labels_.empty() && !labels_.back().is_of_bar && labels_.back().text == text &&
-            rect.x - labels_.back().to < 3 * sign_size)
+        const bool follows = !labels_.empty() && !labels_.back().is_of_bar &&
+                             labels_.back().text == text &&
+                             rect.x - labels_.back().to < 3 * sign_size;
+        if (follows && ++labels_.back().signs > signs_max) {
+            easel_.box({std::round(x) - 1, rect.y + 3, 3, sign_size - 6}, 0,
+                       {labels_.back().is_harm ? theme_.violation : theme_.ink}, {}, entity);
+        } else {
+            easel_.ellipse(rect.inset(-1), {theme_.panel}, {}, entity);
+            if (shown.icon == Icon::none)
+                paint_sign(easel_, shown.kind, rect, entity);
+            else
+                draw_icon(easel_.of(entity), shown.icon, rect.centre(), sign_size, theme_.ink);
+        }
+        taken_.emplace_back(rect.x, rect.right());
+        if (follows)
             labels_.back().to = rect.right();
         else
             labels_.push_back(
                 {rect.x, rect.right(), text, false,
                  !is_fault(shown) && weight_of(shown.kind) > weight_of(MarkKind::fault)});
+    }
+
+    /// Whether a text there could be taken for the name of a bar that it does not belong to.
+    bool misleads(const Label& label, double from, double to) const {
+        const bool is_on_own = label.is_of_bar && label.from <= from && to <= label.to;
+        for (std::size_t i = is_on_own ? label.bar + 1 : 0; i < bars_.size(); ++i) {
+            const auto [left, right] = bars_[i];
+            const bool is_within = left <= from && to <= right;
+            if (from < right && left < to && (label.is_of_bar || !is_within)) return true;
+        }
+        return false;
     }
 
     void paint_label(const Label& label) {
@@ -237,15 +281,24 @@ private:
         std::vector<double> places;
         if (label.is_of_bar) {
             places.push_back(label.from + 6);
-            for (const auto& [from, to] : taken_)
-                if (label.from < to && to < label.to) places.push_back(to + 4);
+            for (const auto* spans : {&taken_, &bars_})
+                for (const auto& [from, to] : *spans)
+                    if (label.from < to && to < label.to) places.push_back(to + 5);
             std::erase_if(places, [&](double x) { return x + width > label.to; });
             std::ranges::sort(places);
         }
         places.insert(places.end(), {label.to + 6, label.from - width - 5});
+        std::ranges::stable_partition(places,
+                                      [&](double x) { return !misleads(label, x, x + width); });
         const auto place = std::ranges::find_if(
             places, [&](double x) { return x >= axis_.left && is_free(x, x + width); });
         if (place == places.end()) return;
+        // The playhead passes behind it, so that the label neither jumps nor is struck through.
+        if (const double x = axis_.x_of(state_.cursor); *place - 3 < x && x < *place + width + 3)
+            easel_.box(
+                {x - 3, row_top + 3, 6, row_height - 5}, 0,
+                {label.is_of_bar && label.from < x && x < label.to ? theme_.frame : theme_.panel},
+                {}, ground_);
         easel_.text({*place, row_top + 1, width, row_height - 1}, label.text, style, ground_);
         taken_.emplace_back(*place - 4, *place + width + 4);
     }
@@ -257,7 +310,9 @@ private:
     TimeAxisPlace axis_;
     double bottom_ = 0;
     EntityIndex ground_ = -1;
+    std::vector<std::pair<Rect, EntityIndex>> handles_;
     std::vector<Label> labels_;                     // that have no place yet
+    std::vector<std::pair<double, double>> bars_;   // each lies on top of the earlier ones
     std::vector<std::pair<double, double>> taken_;  // by signs, handles and labels
 };
 

@@ -67,7 +67,9 @@ std::string paint_points(Easel& easel, const TimeAxisPlace& axis, const Track& t
     std::string words = easel.say("up to {}", figure_of(track, peak));
     const TextStyle style{.size = 14, .align = Align::right, .colour = theme.quiet};
     const double width = text_width(words, style) + 6;
-    const Rect place{row.right() - width, row.y, width, row.height - 4};
+    const double cursor = axis.x_of(axis.cursor);
+    const double right = cursor > row.right() - width ? cursor - 6 : row.right();
+    const Rect place{right - width, row.y, width, row.height - 4};
     easel.box(place, 0, {faded(theme.panel, 0.9)}, {});
     easel.text(place, words, style);
     return words;

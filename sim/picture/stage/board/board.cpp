@@ -47,11 +47,14 @@ void add_columns(const Source& source, Board& board) {
         return;
     }
     const bool only_replicas =
-        source.emphasis.zoom && board.rows.size() == 1 && board.rows.front().main != nullptr;
+        ((source.emphasis.zoom && board.rows.size() == 1) ||
+         (source.emphasis.has_problem && source.emphasis.is_at_rest && !board.rows.empty())) &&
+        !std::ranges::contains(board.rows, nullptr, &Row::main);
     for (const std::string& broker : source.cast.brokers)
         if (!only_replicas || source.emphasis.subjects.contains(broker) ||
-            std::ranges::count(board.rows.front().replicas, source.name(broker),
-                               &ReplicaView::node) > 0)
+            std::ranges::any_of(board.rows, [&](const Row& row) {
+                return std::ranges::contains(row.replicas, source.name(broker), &ReplicaView::node);
+            }))
             board.columns.push_back({.node = broker, .state = source.node(broker)});
     if (board.rows.size() == 1 && board.columns.size() <= stacked_max)
         board.form = Board::Form::stacked;

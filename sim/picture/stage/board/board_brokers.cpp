@@ -78,7 +78,7 @@ private:
             if (one.broker != name || source_.scenario.client(source_.text(one.client)) == nullptr)
                 continue;
             const std::string who = source_.text(one.client);
-            if (source_.cast.left_out.contains(who)) continue;
+            if (source_.cast.left_out.contains(who) || source_.emphasis.is_bystander(who)) continue;
             if (one.api == core::ApiKey::produce && lags && pad_.shows(Layer::requests))
                 waiting.insert(pad_.say("{} waits for replicas", who));
             if (one.api == core::ApiKey::offset_commit && pad_.shows(Layer::requests))

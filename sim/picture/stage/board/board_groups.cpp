@@ -101,7 +101,7 @@ private:
                            {fmt::format("P{}", partition.index)}, pad_.bold(14, Align::centre));
             cell = {cell.x + indent, cell.y, cell.width - indent, cell.height};
             if (board_.has_cards)
-                draw_records(partition, cell);
+                draw_records(owner, partition, cell);
             else
                 draw_lag_bar(partition, cell, owner.empty() ? pad_.theme.ink : pad_.theme.on_light);
         }
@@ -156,9 +156,31 @@ private:
         return true;
     }
 
-    void draw_records(trace::Partition partition, Rect cell) {
+    /// The next two that it has polled follow those that it has processed.
+    void add_polled(Shelf& shelf, const std::string& owner, trace::Partition partition) const {
+        if (source_.emphasis.is_at_rest || scene::is_down(source_.node(owner))) return;
+        const auto* done = source_.history.handled.latest({reader_.name, partition}, source_.now());
+        const auto all = source_.history.polled.of(source_.name(owner), source_.now());
+        int room = 2;
+        for (const auto& entry : all.subspan(all.empty() ? 0 : all.back().value.oldest)) {
+            const History::Delivery& one = entry.value.delivery;
+            if (entry.value.gone <= source_.now() || one.partition != partition ||
+                (done != nullptr && done->event > entry.event && done->value.offset == one.offset))
+                continue;
+            shelf.cards.push_back({.record = one.record,
+                                   .style = pad_.waiting_style(),
+                                   .node = owner,
+                                   .place = reader_.name,
+                                   .state = pad_.say("polled, not processed")});
+            if (--room == 0) break;
+        }
+    }
+
+    void draw_records(const std::string& owner, trace::Partition partition, Rect cell) {
         const auto moving = pad_.frame(cell, sprite_id(reader_.name, source_.text(partition)));
         Shelf shelf = handled_shelf(pad_, reader_, {&partition, 1});
+        const bool has_processed = !shelf.cards.empty();
+        add_polled(shelf, owner, partition);
         const std::vector<Card> cards = cards_in_view(
             pad_, shelf,
             static_cast<std::size_t>(std::max((cell.width + 8) / board_.pitch(), 0.0)));
@@ -183,8 +205,16 @@ private:
                     pad_.tie(rect, board_.card_at(cell, earlier), card.serial);
         }
         if (!board_.has_offsets(cell) || draw_handover(partition, cell)) return;
-        if (source_.is_live) shelf.title = cards.empty() ? "" : pad_.say("processed");
+        if (source_.is_live) shelf.title = has_processed ? pad_.say("processed") : "";
         const Rect line{cell.x, board_.offset_line(cell).y, cell.width, 17};
+        // The score counts these as lost, and not as processed.
+        if (std::ranges::any_of(cards, [](const Card& one) {
+                return one.sign == HarmSign::lost && !one.entity.empty() && one.detail.empty();
+            })) {
+            pad_.write(line, {pad_.say("processed, then lost"), pad_.harm_word(HarmSign::lost)},
+                       pad_.harmful());
+            return;
+        }
         // A few records are always in flight, and a number that keeps changing draws the eye.
         constexpr std::int64_t usual_lag = 5;
         const auto committed = source_.committed(reader_, partition);

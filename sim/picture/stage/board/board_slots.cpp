@@ -108,6 +108,10 @@ private:
         for (const auto& [partition, offset] : source_.emphasis.offsets)
             if (partition == row_.partition && offset < end_) add(offset, Claim::named);
         if (source_.is_live || source_.emphasis.records.empty()) return;
+        for (const Harm* harm : row_.harms)
+            if (harm->kind == Harm::Kind::written_twice &&
+                source_.emphasis.records.contains(harm->record))
+                add(harm->offset, Claim::named);
         constexpr std::int64_t searched_max = 512;  // at each end of the log
         const core::Offset start = row_.main->log_start;
         for (core::Offset at = start; at < end_; ++at) {
@@ -175,14 +179,6 @@ Size card_size(const Pad& pad, const Board& board, Rect cell) {
                          8 * static_cast<double>(static_cast<int>(label_width(pad, board) / 8))),
                 size.height};
     }
-    if (pad.source.emphasis.has_problem && cell.height >= 44 && cell.width >= 106) {
-        // Its records stay in view anyway, so a few neighbors are enough.
-        constexpr double places_least = 7;
-        const double height = std::clamp(
-            std::floor(std::min(cell.height - 66, ((cell.width / places_least) - 5) * 1.1)), 36.0,
-            60.0);
-        return {std::max(std::round(height * 0.9), label_width(pad, board)), height};
-    }
     auto places = static_cast<double>(pad.source.places);
     for (const Row& row : board.rows)
         if (row.main != nullptr)
@@ -191,6 +187,16 @@ Size card_size(const Pad& pad, const Board& board, Rect cell) {
                 static_cast<double>(row.main->log_end.value +
                                     std::ranges::count(row.harms, Harm::Kind::lost, &Harm::kind)));
     const double label = label_width(pad, board);
+    // A problem's records stay in view anyway, so a few neighbors are enough.
+    constexpr double few = Source::few_records;
+    const bool has_few = pad.source.prefers_large_cards() && pad.source.has_few_records() &&
+                         places <= few && !pad.shows(Layer::transactions) && cell.height >= 110 &&
+                         cell.width >= 330;
+    if ((pad.source.emphasis.has_problem || has_few) && cell.height >= 44 && cell.width >= 106) {
+        const double height = std::clamp(
+            std::floor(std::min(cell.height - 66, ((cell.width / few) - 5) * 1.1)), 36.0, 60.0);
+        return {std::max(std::round(height * 0.9), label), height};
+    }
     // A marker spells out what it decides.
     const Size large{pad.shows(Layer::transactions) && places * 57 <= cell.width ? 52.0 : 40.0,
                      Pad::two_lines};
@@ -199,7 +205,8 @@ Size card_size(const Pad& pad, const Board& board, Rect cell) {
     if (cell.height >= large.height + 63 && label <= large.width &&
         places * (large.width + 5) <= cell.width)
         return large;
-    const bool is_helped = places * (usual.width + 5) > cell.width + 5 &&
+    const bool is_helped = !pad.source.prefers_large_cards() &&
+                           places * (usual.width + 5) > cell.width + 5 &&
                            places * (small.width + 3) <= cell.width * 1.25;
     return cell.height < 44 || cell.width < 106 || is_helped ? small : usual;
 }

@@ -41,9 +41,9 @@ std::vector<std::string> title_lines(const Pad& pad, const Shelf& shelf, double 
 /// Where a shelf's cards are, relative to its top left corner.
 struct ShelfPlan {
     ShelfPlan(const Pad& pad, const Shelf& shelf, double width)
-        : card(width < (pad.source.emphasis.has_problem ? 110
-                        : pad.source.is_live            ? 180
-                                                        : inline_width)
+        : card(width < (pad.source.is_live                 ? 180
+                        : pad.source.prefers_large_cards() ? 110
+                                                           : inline_width)
                    ? Size{27, 30}
                : pad.shows_keys() || (pad.source.emphasis.has_problem && width >= 240 &&
                                       shelf.tone == Shelf::Tone::strong)
@@ -131,6 +131,20 @@ void grow(const Pad& pad, std::vector<Box>& boxes, double width, double spare, c
             }
 }
 
+bool is_named(const Source& source, const Card& card) {
+    return source.emphasis.records.contains(card.record) ||
+           source.emphasis.records.contains(card.shown_as.value_or(card.record));
+}
+
+/// When a problem opens, its own records need only a few others beside them.
+std::size_t places_wanted(const Pad& pad, const Shelf& shelf) {
+    constexpr std::size_t others = 3;
+    if (!pad.source.emphasis.is_opening()) return shelf.cards.size();
+    const auto own = std::ranges::count_if(
+        shelf.cards, [&](const Card& card) { return card.sign || is_named(pad.source, card); });
+    return std::min(shelf.cards.size(), static_cast<std::size_t>(own) + others);
+}
+
 /// Too many for a column: each has only its name.
 void tile(std::vector<Box>& boxes, Rect area) {
     const auto count = static_cast<double>(boxes.size());
@@ -176,7 +190,11 @@ double draw_shelf(Pad& pad, const Shelf& shelf, Rect area) {
                                        : shelf.is_queue      ? "queue"
                                                              : without_numbers(shelf.title)));
     // An empty tray only keeps its place, except where the user sends the records.
-    if (shelf.is_queue && shelf.total == 0 && !pad.source.is_live) return area.bottom();
+    if (shelf.is_queue && shelf.total == 0 && !pad.source.is_live) {
+        if (!shelf.when_empty.empty())
+            pad.write({area.x, area.y, area.width, shelf_line}, {shelf.when_empty}, pad.quiet());
+        return area.bottom();
+    }
     if (shelf.code) {
         draw_code(pad, *shelf.code, area);
         return area.bottom();
@@ -244,9 +262,7 @@ std::vector<Card> cards_in_view(const Pad& pad, const Shelf& shelf, std::size_t 
     if (!shelf.is_queue) std::ranges::reverse(order);
     std::ranges::stable_sort(order, {}, [&](std::size_t i) {
         const Card& card = shelf.cards[i];
-        return std::pair(!source.emphasis.records.contains(card.record) &&
-                             !source.emphasis.records.contains(card.shown_as.value_or(card.record)),
-                         !card.sign || source.is_live);
+        return std::pair(!is_named(source, card), !card.sign || source.is_live);
     });
     order.resize(std::min(order.size(), places));
     std::ranges::sort(order);
@@ -262,11 +278,11 @@ double least_height(const Pad& pad, std::vector<Box> boxes, double width) {
 }
 
 void arrange(const Pad& pad, std::vector<Box>& boxes, Rect area, double middle, double height) {
-    const auto is_overfull = [](const Shelf& shelf, const ShelfPlan& plan) {
+    const auto is_overfull = [&](const Shelf& shelf, const ShelfPlan& plan) {
         // Of a great many, two rows say as much as ten.
         const bool is_bulk =
             std::cmp_greater(shelf.total, Shelf::cards_max) || shelf.need == Shelf::Need::optional;
-        return plan.columns * static_cast<std::size_t>(shelf.rows) < shelf.cards.size() &&
+        return plan.columns * static_cast<std::size_t>(shelf.rows) < places_wanted(pad, shelf) &&
                shelf.rows < (is_bulk ? 2 : 3);
     };
     // An empty tray keeps its height, so that the boxes stand still, unless records need it.
@@ -276,9 +292,12 @@ void arrange(const Pad& pad, std::vector<Box>& boxes, Rect area, double middle, 
         return !pad.source.is_live && stack(pad, whole, area) > area.height + 0.5;
     };
     if (pad.source.emphasis.is_at_rest)
-        for (Box& box : boxes)
+        for (Box& box : boxes) {
             std::erase_if(box.shelves,
                           [](const Shelf& one) { return one.is_queue && one.cards.empty(); });
+            for (Shelf& shelf : box.shelves)
+                if (shelf.cards.empty()) shelf.rows = 0;
+        }
     if (is_cramped())
         for (Box& box : boxes)
             for (Shelf& shelf : box.shelves)

@@ -23,6 +23,7 @@ struct Shelf {
     bool is_queue = false;   ///< it is a tray, and its first cards matter more than its last
     double fill = 0;         ///< the part of the tray's capacity that is used
     std::string entity = {};
+    std::string when_empty = {};    ///< written in the place of a tray without cards
     std::optional<Code> code = {};  ///< in place of a title and cards
 };
 

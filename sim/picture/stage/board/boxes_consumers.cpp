@@ -66,16 +66,24 @@ private:
         if (pad_.shows(Layer::consumer_code))
             if (auto code = consumer_code(source_, node))
                 box.shelves.push_back({.title = "code", .need = need_, .code = std::move(code)});
-        add_assignment(box);
+        const bool is_bystander = source_.emphasis.is_bystander(node);
+        if (!is_bystander || reader_.members.size() > 1) add_assignment(box);
         add_producer_id(pad_, box);
         if (const scenario::Client* client = source_.scenario.client(node);
             client != nullptr && pad_.shows(Layer::transactions))
             box.shelves.push_back(
                 {scenario::reads_committed(*client) ? "read_committed" : "read_uncommitted",
                  process_ != nullptr ? Need::optional : Need::wanted});
-        if (process_ != nullptr && !stores() && pad_.shows(Layer::effects)) add_memory(box);
-        add_errors(box);
+        if (process_ != nullptr && !stores() && pad_.shows(Layer::effects) && !code_tells_all(box))
+            add_memory(box);
+        if (!is_bystander) add_errors(box);
         return box;
+    }
+
+    /// The code's status names the one record that such a consumer can have in memory.
+    bool code_tells_all(const Box& box) const {
+        return !box.shelves.empty() && box.shelves.front().code && process_->threads == 1 &&
+               !process_->hands_over && polls_one_record(*source_.spec(reader_));
     }
 
     std::string lock_text(const SharedRecords& one) const {
@@ -191,6 +199,8 @@ private:
                                                    pad_.say("polled, not processed")));
         }
         memory.title = pad_.say("In memory: {}", memory.total);
+        if (threads.empty() && source_.condition(box.node).empty())
+            memory.when_empty = pad_.say("No record to process");
         box.shelves.push_back(std::move(memory));
         std::ranges::move(threads, std::back_inserter(box.shelves));
     }

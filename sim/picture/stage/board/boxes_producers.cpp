@@ -1,5 +1,6 @@
 // The producers, with their buffers, the outcomes of their sends and their databases. See boxes.h.
 
+#include "sim/picture/scene/partition_nodes.h"
 #include "sim/picture/stage/board/boxes.h"
 #include "sim/scenario/settings/client_config.h"
 
@@ -85,7 +86,7 @@ private:
                 lost.push_back(harm->record);
         if (std::ranges::none_of(lost, [&](RecordId one) { return emphasis.marked.contains(one); }))
             return false;
-        box_.shelves.push_back({pad_.say("Acked: {}", state_ != nullptr ? state_->acked : 0)});
+        box_.shelves.push_back({acked_title()});
         Card like = card({}, scene::ghost_card(pad_.theme), pad_.say("acked, but lost"));
         like.sign = HarmSign::lost;
         add_shelf(pad_.say("Of those, lost: {}", lost.size()), lost, like).tone = Tone::harm;
@@ -160,6 +161,13 @@ private:
         return box_.shelves.emplace_back(std::move(shelf));
     }
 
+    std::string acked_title() const {
+        const std::int64_t total = state_ != nullptr ? state_->acked : 0;
+        return scene::waits_for_acks(source_.scenario, producer_.node)
+                   ? pad_.say("Acked: {}", total)
+                   : pad_.say("Sent: {}", total);
+    }
+
     void add_acks() {
         if (const auto [retried, error] = records_that({Step::retried}); !retried.empty())
             add_shelf(pad_.say("Retried: {}", retried.size()), retried,
@@ -177,7 +185,7 @@ private:
         std::ranges::reverse(acked);
         const std::int64_t total = state_ != nullptr ? state_->acked : 0;
         Shelf& shelf =
-            add_shelf(pad_.say("Acked: {}", total), acked,
+            add_shelf(acked_title(), acked,
                       card({}, {pad_.theme.panel, {pad_.theme.good, 1.5}, pad_.theme.ink},
                            pad_.say("acked")));
         shelf.total = total;
@@ -192,8 +200,8 @@ private:
                              Translatable title, Translatable word, std::optional<HarmSign> sign) {
             auto [records, error] = records_that(steps);
             std::erase_if(records, [&](RecordId one) {
-                return (source_.is_live && !source_.undelivered.contains(one)) ||
-                       is_dropped == !source_.dropped.contains(one);
+                return (source_.is_live && !std::ranges::binary_search(source_.undelivered, one)) ||
+                       is_dropped == !std::ranges::binary_search(source_.dropped, one);
             });
             if (records.empty()) return;
             Card like = card({}, pad_.harmed_style(),

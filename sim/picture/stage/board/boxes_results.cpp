@@ -89,18 +89,29 @@ private:
         if (spec == nullptr || !spec->process.given) return pad_.say("Read: {}", count_);
         if (spec->process.effect.empty() && redone_ > 0)
             return pad_.say("Processed: {}, redone: {}", count_ - redone_, redone_);
-        if (spec->process.effect.empty() || (source_.is_live && reader_.is_share))
+        // The sandbox's side effects have no meaning, and only tell its groups apart.
+        if (spec->process.effect.empty() || spec->process.effect.starts_with("work-of-"))
             return pad_.say("Processed: {}", count_);
         return effect_title(pad_, spec->process.effect, count_);
     }
 
     Card ghost(const Harm& harm) const {
-        return {.record = harm.record,
-                .style = scene::ghost_card(pad_.theme),
-                .node = source_.text(harm.node),
-                .place = reader_.name,
-                .state = pad_.say("lost, never processed"),
-                .sign = HarmSign::lost};
+        return as_order({.record = harm.record,
+                         .style = scene::ghost_card(pad_.theme),
+                         .node = source_.text(harm.node),
+                         .place = reader_.name,
+                         .state = pad_.say("lost, never processed"),
+                         .sign = HarmSign::lost});
+    }
+
+    /// A side effect is for an order, however many stages that has passed.
+    Card as_order(Card card) const {
+        if (const scenario::ConsumerSpec* spec = source_.spec(reader_);
+            spec != nullptr && !spec->process.effect.empty())
+            for (auto input = source_.input_of(card.record); input;
+                 input = source_.input_of(*input))
+                card.shown_as = input;
+        return card;
     }
 
     Card card(const Handled& entry) const {
@@ -114,11 +125,6 @@ private:
                   .place = reader_.name,
                   .state = pad_.say("from partition {}", one.partition.index),
                   .serial = static_cast<std::int64_t>(entry.event.value)};
-        // A side effect is for an order, however many stages that has passed.
-        if (const scenario::ConsumerSpec* spec = source_.spec(reader_);
-            spec != nullptr && !spec->process.effect.empty())
-            for (auto input = source_.input_of(one.record); input; input = source_.input_of(*input))
-                card.shown_as = input;
         if (const auto harm = harmed_.find({entry.event, one.offset}); harm != harmed_.end()) {
             card.sign = sign_of(*harm->second);
             card.state = pad_.say("{}, {}", pad_.harm_word(sign_of(*harm->second)), card.state);
@@ -138,7 +144,7 @@ private:
             card.detail = pad_.say("aborted");
             card.state = pad_.say("aborted, {}", card.state);
         }
-        return card;
+        return as_order(std::move(card));
     }
 
     const Pad& pad_;

@@ -82,6 +82,10 @@ private:
         for (Leg& leg : legs) {
             // Without a store, the caller has the whole line for the calls that failed.
             leg.actor.rect = {0, y, leg.store ? left : width, height_of(leg)};
+            if (leg.actor.rows.empty() && !shows_code(leg.actor)) {
+                leg.actor.rect.height = height_of(leg.actor);
+                leg.actor.rect.y += (height_of(leg) - leg.actor.rect.height) / 2;
+            }
             if (leg.store)
                 leg.store->rect = {left + between(), y, width - left - between(), height_of(leg)};
             y += height_of(leg) + between_lines;
@@ -212,6 +216,9 @@ private:
                        pad_.quiet(16, Align::centre));
             place.x += plan_.pitch();
         };
+        if (row.total == 0 && text_width(row.when_empty, pad_.quiet()) <= line.width &&
+            !row.when_empty.empty())
+            pad_.write({line.x, line.y, line.width, place.height}, {row.when_empty}, pad_.quiet());
         if (is_cut && !row.is_queue) draw_rest();
         for (const Card& card : cards) {
             pad_.card(place, card);
@@ -239,6 +246,8 @@ void draw_flow(Pad& pad, std::vector<Leg> legs, Rect area) {
     ASSERT(!legs.empty());
     std::vector<Station*> stations;
     for (Leg& leg : legs) {
+        if (pad.source.emphasis.is_at_rest)
+            std::erase_if(leg.actor.rows, [](const Shelf& row) { return row.cards.empty(); });
         stations.push_back(&leg.actor);
         if (leg.store) stations.push_back(&*leg.store);
     }

@@ -3,6 +3,7 @@
 #include "sim/picture/stage/flow/flow.h"
 
 #include "core/base/assert.h"
+#include "sim/picture/stage/rebalance.h"
 
 #include <ranges>
 
@@ -95,15 +96,21 @@ private:
         return made;
     }
 
-    /// A row has room for only a few, so it keeps the latest, and those that the picture is about.
-    void add(Shelf& shelf, Card one) const {
-        ++shelf.total;
-        shelf.cards.push_back(std::move(one));
-        if (shelf.cards.size() < 2 * Shelf::cards_max) return;
-        std::size_t left = shelf.cards.size();
-        std::erase_if(shelf.cards, [&](const Card& card) {
-            return left-- > Shelf::cards_max && !source_.emphasis.records.contains(card.record);
-        });
+    /// A row has room for only a few, so only the latest of `records` get a card, and those that
+    /// the picture is about.
+    void add(Shelf& shelf, const std::vector<RecordId>& records, const auto& card_of) const {
+        const auto& named = source_.emphasis.records;
+        shelf.total += std::ssize(records);
+        for (std::size_t left = records.size(); const RecordId record : records)
+            if (left-- <= Shelf::cards_max || named.contains(record))
+                shelf.cards.push_back(card_of(record));
+    }
+
+    void add_failed(Station& station, const std::vector<RecordId>& records) const {
+        add(station.rows.front(), records,
+            [&](RecordId record) { return failed_card(record, station.nodes.front()); });
+        if (!records.empty()) station.count = pad_.say("{} failed", records.size());
+        station.is_harmed = !records.empty();
     }
 
     Station sender(const scenario::Client& client) {
@@ -120,21 +127,17 @@ private:
                 .places = std::min<std::size_t>(places_, 3)};
     }
 
-    void count_failures(Station& station, std::int64_t failed) const {
-        if (failed > 0) station.count = pad_.say("{} failed", failed);
-        station.is_harmed = failed > 0;
-    }
-
     void add_unsent(Station& station) const {
         const std::string& node = station.nodes.front();
-        for (const RecordId record : source_.undelivered)
-            if (record.client == source_.name(node))
-                add(station.rows.front(), failed_card(record, node));
-        count_failures(station, station.rows.front().total);
+        std::vector<RecordId> failed = source_.undelivered;
+        std::erase_if(failed,
+                      [name = source_.name(node)](RecordId one) { return one.client != name; });
+        add_failed(station, failed);
         if (const ProducerView* state = source_.producer(node))
-            for (const RecordId record : buffered_records(*state))
-                add(station.rows.front(), card(record, pad_.waiting_style(), node,
-                                               pad_.say("in the buffer of {}", node)));
+            add(station.rows.front(), buffered_records(*state), [&](RecordId record) {
+                return card(record, pad_.waiting_style(), node,
+                            pad_.say("in the buffer of {}", node));
+            });
     }
 
     Station results(Shelf shelf) const {
@@ -155,18 +158,20 @@ private:
         Station service{.nodes = {name}, .icon = Icon::consumer, .rows = {Shelf{}}, .places = 2};
         Shelf done;
         const trace::Name from = source_.name(client.id);
-        for (const auto& entry :
-             source_.history.calls.of({from, source_.name(name)}, source_.now())) {
-            const RecordId record{from, entry.value.record};
-            if (entry.value.answer > source_.now())
-                add(service.rows.front(),
-                    card(record, pad_.waiting_style(), name, pad_.say("being processed")));
-            else if (entry.value.has_failed)
-                add(caller.actor.rows.front(), failed_card(record, client.id));
-            else
-                add(done, card(record, scene::member_card(pad_.theme, 0), name, pad_.say("Done")));
-        }
-        count_failures(caller.actor, caller.actor.rows.front().total);
+        const trace::EventId now = source_.now();
+        std::vector<RecordId> open, failed, served;
+        for (const auto& entry : source_.history.calls.of({from, source_.name(name)}, now))
+            (entry.value.answer > now ? open
+             : entry.value.has_failed ? failed
+                                      : served)
+                .push_back({from, entry.value.record});
+        add(service.rows.front(), open, [&](RecordId record) {
+            return card(record, pad_.waiting_style(), name, pad_.say("being processed"));
+        });
+        add_failed(caller.actor, failed);
+        add(done, served, [&](RecordId record) {
+            return card(record, scene::member_card(pad_.theme, 0), name, pad_.say("Done"));
+        });
         const auto states = source_.view.services();
         const auto state = std::ranges::find(states, source_.name(name), &ServiceView::node);
         if (caller.actor.is_harmed)
@@ -229,16 +234,26 @@ private:
         for (const trace::Partition partition : all) {
             const ReplicaView* log = source_.view.log_of(partition);
             const core::Offset done = finished(hop, partition);
-            if (log != nullptr) waiting += std::max<std::int64_t>(log->log_end - done, 0);
             const auto& subjects = source_.emphasis.subjects;
             if (station.rows.size() == rows_max ||
                 (!subjects.empty() && !subjects.contains(source_.text(partition))))
                 continue;
+            if (log != nullptr) waiting += std::max<std::int64_t>(log->log_end - done, 0);
             station.rows.push_back(log != nullptr ? log_row(*log, done) : Shelf{});
             shown += fmt::format("{}{}", shown.empty() ? "" : ", ", source_.text(partition));
         }
-        if (all.size() > 1 && !shown.empty()) station.note = shown;
+        if (all.size() > 1 && !shown.empty())
+            station.note =
+                station.rows.size() == all.size()
+                    ? shown
+                    : pad_.say("{} ({} of {} partitions)", shown, station.rows.size(), all.size());
         if (hop.reader != nullptr && waiting > 0) station.count = pad_.say("{} waiting", waiting);
+        if (std::ranges::any_of(station.rows, [](const Shelf& row) {
+                return std::ranges::contains(row.cards, HarmSign::duplicate, &Card::sign);
+            })) {
+            station.count = pad_.say("records written again");
+            station.is_harmed = true;
+        }
         if (source_.cast.brokers.size() > 1 || source_.cast.topics.size() > 1) return station;
         // The one topic is all that there is to see of the one broker.
         station.nodes = source_.cast.brokers;
@@ -255,6 +270,11 @@ private:
             return station;
         }
         const std::string& node = reader.members.front();
+        if (const NodeView* state = source_.node(node);
+            state != nullptr && state->state == ProcessState::up && state->incarnation > 1 &&
+            source_.emphasis.is_at_rest)
+            station.note =
+                pad_.say("restarted at {}", duration_text(state->since - core::Instant{}));
         // In a pipeline, there is room only for the code of a step that the problem is about.
         if (const scenario::ConsumerSpec* spec = source_.spec(reader);
             pad_.shows(Layer::consumer_code) &&
@@ -264,12 +284,13 @@ private:
         Shelf& shelf = station.rows.emplace_back();
         const auto all = source_.history.polled.of(source_.name(node), source_.now());
         for (const auto& entry : all.subspan(all.empty() ? 0 : all.back().value.oldest))
-            if (entry.value.gone > source_.now())
-                add(shelf,
-                    card(entry.value.delivery.record, pad_.waiting_style(), node,
-                         entry.value.taken <= source_.now() ? pad_.say("being processed")
-                                                            : pad_.say("polled, not processed")));
+            if (entry.value.gone > source_.now() && std::cmp_less(shelf.total++, Shelf::cards_max))
+                shelf.cards.push_back(card(entry.value.delivery.record, pad_.waiting_style(), node,
+                                           entry.value.taken <= source_.now()
+                                               ? pad_.say("being processed")
+                                               : pad_.say("polled, not processed")));
         shelf.is_queue = true;
+        if (source_.condition(node).empty()) shelf.when_empty = pad_.say("No record to process");
         return station;
     }
 

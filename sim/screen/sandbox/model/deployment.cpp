@@ -210,9 +210,8 @@ std::optional<Refusal> Deployment::refuse(const Send& send) const {
 
 std::optional<Refusal> Deployment::refuse(const Strike& strike) const {
     if (!is_node(strike.node)) return Refusal::not_a_target;
-    const bool is_drop =
-        strike.fault == Fault::drop_request || strike.fault == Fault::drop_response;
-    if (is_drop && strike.node.starts_with("controller")) return Refusal::not_a_target;
+    if (is_drop(strike.fault) && strike.node.starts_with("controller"))
+        return Refusal::not_a_target;
     const auto [first, last] = lasting_.equal_range(strike.node);
     if (std::any_of(first, last, [&](const auto& one) { return one.second.fault == strike.fault; }))
         return Refusal::node_has_fault;
@@ -408,7 +407,7 @@ void Deployment::note_down(std::string_view node, core::Instant back) {
 }
 
 void Deployment::carry_out(const Strike& strike) {
-    if (strike.fault == Fault::drop_request || strike.fault == Fault::drop_response) {
+    if (is_drop(strike.fault)) {
         const std::string message = dropped_message(strike, is_share_consumer(strike.node));
         add_fault("lose: " + message, fmt::format("until: {{message.lost: {}}}", message));
         return;

@@ -33,6 +33,7 @@ enum class Refusal : std::uint8_t {
     catching_up,
     value_too_long,
     not_possible_now,
+    still_lasts,   ///< the end of a fault cannot be in the future
     does_not_fit,  ///< with an earlier fault or setting, the scenario would be invalid
 };
 

@@ -11,19 +11,12 @@ Diagnosis answer_to(const Inquiry& inquiry, const std::function<bool()>& go_on) 
     ASSERT(loaded.has_value(), "the sandbox writes valid scenarios");
     const auto recording = Recording::make(std::move(*loaded), {}, go_on);
     if (recording == nullptr) return {};
-    const auto ask = [&](Question question) {
-        question.language = inquiry.language;
-        return diagnose(*recording, {.question = std::move(question)},
-                        {.record = inquiry.focus.record, .go_on = [&](int) { return go_on(); }});
-    };
-    Diagnosis answer;
-    if (!inquiry.focus.check.empty()) answer = ask({.check = inquiry.focus.check});
-    if (answer.steps.empty()) answer = ask({.record = inquiry.focus.record});
-    // The scenario continues past the sandbox's present, and harm there has not happened yet.
-    if (inquiry.focus.check.empty()) answer = {{.steps = std::move(answer.steps)}};
+    Diagnosis answer = diagnose(
+        *recording, {.question = {.check = inquiry.focus.check, .language = inquiry.language}},
+        {.record = inquiry.focus.record, .go_on = [&](int) { return go_on(); }});
+    // Without steps, the check has found nothing, and the headline would say that.
+    if (answer.steps.empty()) return {};
     answer.headline = as_on_cards(answer.headline, recording->scenario());
-    for (PlainAnswer::Step& step : answer.steps)
-        step.text = as_on_cards(step.text, recording->scenario());
     return answer;
 }
 

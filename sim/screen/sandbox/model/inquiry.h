@@ -1,6 +1,6 @@
 #pragma once
-// A question about one record of the sandbox. Its answer is the one that the Problems panel shows
-// for the saved scenario.
+// Why a record of the sandbox came to harm, and what fixes that. The answer is the one that the
+// Problems panel shows for the saved scenario.
 
 #include "sim/screen/problems/diagnosis.h"
 

@@ -1,7 +1,9 @@
 #include "sim/screen/sandbox/model/sandbox.h"
 
+#include "core/base/assert.h"
 #include "sim/screen/sandbox/model/assignment.h"
 #include "sim/screen/sandbox/model/script_json.h"
+#include "sim/session/sandbox_run.h"
 
 #include <algorithm>
 
@@ -9,7 +11,6 @@ namespace brokerscope::sim::sandbox {
 
 namespace {
 
-constexpr std::size_t undo_max = 100;
 constexpr std::size_t trace_bytes_max = std::size_t{256} << 20;
 /// What a replay does in one frame.
 constexpr std::uint64_t events_per_slice = 20'000;
@@ -27,39 +28,36 @@ std::string past_of(Script script, core::Instant time) {
 }  // namespace
 
 Sandbox::Sandbox(Script script)
-    : state_{std::move(script), opening, opening},
-      deployment_(state_.script, opening),
-      run_(play(state_.script)),
-      played_(state_.script) {
+    : deployment_(script, opening), run_(play(script)), played_(script) {
+    history_.add({{std::move(script), opening, opening}});
     run_->go_to(opening);
     run_->play();
 }
 
 void Sandbox::replay() {
-    replay_ = play(state_.script);
+    replay_ = play(script());
     // Where the past is the same, the old run shows the change until the new one has caught up.
-    const core::Instant before = std::max(state_.now - core::nanoseconds(1), core::Instant{});
-    if (past_of(played_, state_.now) == past_of(state_.script, state_.now)) {
-        if (state_.now < run_->time()) run_->come_to_rest();
-        if (run_->go_to(before, events_per_slice))
-            deployment_ = Deployment(state_.script, state_.now);
+    const core::Instant before = std::max(now() - core::nanoseconds(1), core::Instant{});
+    if (past_of(played_, now()) == past_of(script(), now())) {
+        if (now() < run_->time()) run_->come_to_rest();
+        if (run_->go_to(before, events_per_slice)) deployment_ = Deployment(script(), now());
     }
     continue_replay();
 }
 
 void Sandbox::continue_replay() {
     // The timeline has marks for all that has been played.
-    if (!replay_->run_ahead(state_.live, events_per_slice)) return;
-    replay_->go_to(state_.now);
+    if (!replay_->run_ahead(live(), events_per_slice)) return;
+    replay_->go_to(now());
     if (replay_ != run_) replay_->take_over(*run_);
     run_ = std::exchange(replay_, nullptr);
-    played_ = state_.script;
-    deployment_ = Deployment(state_.script, state_.now);
+    played_ = script();
+    deployment_ = Deployment(script(), now());
 }
 
 double Sandbox::progress() const {
-    if (!replay_ || state_.live.ns <= 0) return 1;
-    return static_cast<double>(replay_->recording().end().ns) / static_cast<double>(state_.live.ns);
+    if (!replay_ || live().ns <= 0) return 1;
+    return static_cast<double>(replay_->recording().end().ns) / static_cast<double>(live().ns);
 }
 
 void Sandbox::advance(double seconds) {
@@ -68,15 +66,15 @@ void Sandbox::advance(double seconds) {
     if (is_full()) run_->pause();
     run_->advance(seconds);
     if (run_->time() > time_max) run_->go_to(time_max);
-    const core::Instant before = std::exchange(state_.now, run_->time());
-    state_.live = std::max(state_.live, state_.now);
-    for (const Step& step : state_.script.steps)
-        if (before < step.time && step.time <= state_.now) deployment_.apply(step);
+    const core::Instant before = std::exchange(state().now, run_->time());
+    state().live = std::max(live(), now());
+    for (const Step& step : script().steps)
+        if (before < step.time && step.time <= now()) deployment_.apply(step);
 }
 
 void Sandbox::seek(core::Instant time) {
-    state_.now = std::clamp(time, core::Instant{}, time_max);
-    state_.live = std::max(state_.live, state_.now);
+    state().now = std::clamp(time, core::Instant{}, time_max);
+    state().live = std::max(live(), now());
     run_->come_to_rest();
     if (!replay_) replay_ = run_;
     continue_replay();
@@ -125,8 +123,8 @@ std::optional<Refusal> Sandbox::refusal_by_cluster(const Command& command) const
 
 bool Sandbox::is_full() const {
     const Recording& recording = run_->recording();
-    return state_.now + core::seconds(10) > time_max ||
-           (state_.now >= recording.end() && recording.store().bytes() > trace_bytes_max);
+    return now() + core::seconds(10) > time_max ||
+           (now() >= recording.end() && recording.store().bytes() > trace_bytes_max);
 }
 
 std::optional<Refusal> Sandbox::refusal(const Command& command) const {
@@ -151,7 +149,7 @@ Command Sandbox::planned(Command command) const {
 
 /// The voters of a quorum and the type of a group cannot change while the cluster runs.
 std::optional<Script> Sandbox::fresh_start_for(const Command& command) const {
-    Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
+    Script fresh{.start = deployment_.setup(), .seed = script().seed};
     if (const auto* resize = std::get_if<Resize>(&command);
         resize != nullptr && resize->of == Resize::Of::controllers) {
         fresh.start.controllers += resize->grows ? 1 : -1;
@@ -169,22 +167,24 @@ std::optional<Refusal> Sandbox::perform(const Command& command) {
     if (const auto refused = refusal(command)) return refused;
     if (std::optional<Script> fresh = fresh_start_for(command)) {
         if (Deployment(*fresh).mistake()) return Refusal::does_not_fit;
+        if (!script().steps.empty()) replaced_ = saved();
         replace(*std::move(fresh), opening, opening);
         return std::nullopt;
     }
     constexpr std::int64_t tick = core::milliseconds(1).ns;
-    const Step step{core::Instant{(state_.now.ns / tick + 1) * tick}, planned(command)};
+    const Step step{core::Instant{(now().ns / tick + 1) * tick}, planned(command)};
     Deployment next = deployment_;
     next.apply(step);
     const bool is_new_text =
         next.revision() != deployment_.revision() || std::holds_alternative<Inject>(command);
     if (is_new_text && next.mistake()) return Refusal::does_not_fit;
-    remember();
-    const bool had_future = std::erase_if(state_.script.steps, [&](const Step& one) {
-                                return one.time > state_.now;
-                            }) > 0;
-    state_.script.steps.push_back(step);
-    state_.now = state_.live = step.time;
+    const auto is_later = [&](const Step& one) { return one.time > now(); };
+    const bool had_future = std::ranges::any_of(script().steps, is_later);
+    if (had_future) replaced_ = {script(), live(), live()};
+    history_.add(state());
+    std::erase_if(state().script.steps, is_later);
+    state().script.steps.push_back(step);
+    state().now = state().live = step.time;
     if (had_future || run_->recording().end() >= step.time ||
         next.revision() != deployment_.revision() ||
         next.faults().size() != deployment_.faults().size() + 1) {
@@ -192,56 +192,76 @@ std::optional<Refusal> Sandbox::perform(const Command& command) {
         return std::nullopt;
     }
     run_->add_fault(step.time, next.faults().back());
-    played_ = state_.script;
+    played_ = script();
     deployment_ = std::move(next);
     return std::nullopt;
 }
 
-void Sandbox::remember() {
-    undo_.push_back(state_);
-    if (undo_.size() > undo_max) undo_.pop_front();
-    redo_.clear();
+std::optional<std::string> Sandbox::node_struck_at(core::Instant time) const {
+    const auto step = std::ranges::lower_bound(script().steps, time, {}, &Step::time);
+    if (step == script().steps.end() || step->time != time) return std::nullopt;
+    if (const auto* strike = std::get_if<Strike>(&step->command);
+        strike != nullptr && !is_drop(strike->fault))
+        return strike->node;
+    const auto* inject = std::get_if<Inject>(&step->command);
+    return inject != nullptr && inject->lasts ? std::optional(inject->node) : std::nullopt;
+}
+
+std::optional<Refusal> Sandbox::move_end(core::Instant start, core::Instant end) {
+    const std::optional<std::string> node = node_struck_at(start);
+    ASSERT(node.has_value() && end > start);
+    if (replay_) return Refusal::catching_up;
+    Script changed = script();
+    std::vector<Step>& steps = changed.steps;
+    const auto restart = std::ranges::find_if(steps, [&](const Step& step) {
+        const auto* one = std::get_if<Restart>(&step.command);
+        return step.time > start && one != nullptr && one->node == node;
+    });
+    if (restart == steps.end() && end >= live()) return Refusal::still_lasts;
+    if (restart != steps.end()) steps.erase(restart);
+    if (end < live())
+        steps.insert(std::ranges::upper_bound(steps, end, {}, &Step::time), {end, Restart{*node}});
+    // A later step may need the node to be back. The reader of scripts checks each of them.
+    if (!parse_script(script_text(changed))) return Refusal::does_not_fit;
+    replace(std::move(changed), now(), live());
+    return std::nullopt;
 }
 
 void Sandbox::replace(Script script, core::Instant now, core::Instant live) {
-    remember();
-    state_ = {std::move(script), now, live};
-    replay();
-}
-
-void Sandbox::restore(std::deque<State>& from, std::deque<State>& to) {
-    if (from.empty()) return;
-    to.push_back(std::exchange(state_, std::move(from.back())));
-    from.pop_back();
+    history_.add({{std::move(script), now, live}});
     replay();
 }
 
 void Sandbox::open(Script script, core::Instant now, core::Instant live) {
+    const Script& own = saved().script;
+    if (!is_untouched(own) && script_text(own) != script_text(script)) replaced_ = saved();
     // Nobody wants the default cluster back.
-    if (can_undo() || !is_untouched(state_.script)) remember();
-    state_ = {std::move(script), now, live};
-    replay();
+    if (!can_undo() && is_untouched(own)) history_ = {};
+    replace(std::move(script), now, live);
 }
 
 void Sandbox::undo() {
     // A script that was opened has its history in its steps.
-    if (undo_.empty() && !state_.script.steps.empty()) {
-        const core::Instant before = state_.script.steps.back().time - core::nanoseconds(1);
-        undo_.emplace_back(State{state_.script, before, before}).script.steps.pop_back();
+    if (!history_.can_undo() && !script().steps.empty()) {
+        State earlier = state();
+        earlier.now = earlier.live = script().steps.back().time - core::nanoseconds(1);
+        earlier.script.steps.pop_back();
+        history_.add_before(std::move(earlier));
     }
-    restore(undo_, redo_);
+    if (history_.undo()) replay();
 }
 
-void Sandbox::redo() { restore(redo_, undo_); }
+void Sandbox::redo() {
+    if (history_.redo()) replay();
+}
 
 bool is_untouched(const Script& script) {
     return script.start == Setup{} && script.found.empty() && script.steps.empty();
 }
 
-std::string Sandbox::scenario_text() const {
+std::string SavedSandbox::scenario_text() const {
     // Clients that are about to start are part of what the user has set up.
-    return Deployment(state_.script)
-        .scenario_text(state_.live + core::seconds(5), state_.live + core::nanoseconds(1));
+    return Deployment(script).scenario_text(live + sandbox_tail, live + core::nanoseconds(1));
 }
 
 }  // namespace brokerscope::sim::sandbox

@@ -29,13 +29,13 @@ std::uint64_t checksum_of(const std::string& text) {
 
 }  // namespace
 
-std::string saved_text(const Sandbox& sandbox) {
+std::string saved_text(const SavedSandbox& sandbox) {
     std::string scenario = sandbox.scenario_text();
     const std::string comment = fmt::format(
         "# The GUI continues from the next line, unless the scenario above was edited.\n"
         "{}{} {} {} {}\n",
-        script_marker, checksum_of(scenario), sandbox.now().ns, sandbox.live().ns,
-        script_text(sandbox.script()));
+        script_marker, checksum_of(scenario), sandbox.now.ns, sandbox.live.ns,
+        script_text(sandbox.script));
     // A file above the limit would not even open as a scenario.
     if (scenario.size() + comment.size() <= scenario::document_bytes_max) scenario += comment;
     return scenario;

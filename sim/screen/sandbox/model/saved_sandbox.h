@@ -10,13 +10,7 @@
 
 namespace brokerscope::sim::sandbox {
 
-struct SavedSandbox {
-    Script script;
-    core::Instant now;
-    core::Instant live;
-};
-
-std::string saved_text(const Sandbox& sandbox);
+std::string saved_text(const SavedSandbox& sandbox);
 
 /// Nothing if the file has no script that this release can read, or if its scenario was edited
 /// afterward. The sandbox would ignore such an edit, so the file must open as a scenario.

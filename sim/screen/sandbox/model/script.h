@@ -99,6 +99,9 @@ struct Send {
 };
 
 enum class Fault : std::uint8_t { crash, power_loss, isolate, pause, drop_request, drop_response };
+inline bool is_drop(Fault fault) {
+    return fault == Fault::drop_request || fault == Fault::drop_response;
+}
 /// It lasts until a `Restart` of the node. A drop hits the node's next Produce or OffsetCommit.
 struct Strike {
     Fault fault = Fault::crash;

@@ -61,6 +61,19 @@ TEST(Timeline, a_bar_has_its_label_and_a_handle_only_where_it_may_be_moved) {
     EXPECT_TRUE(std::ranges::contains(list.items, "billing crashed", &Item::text));
 }
 
+TEST(Timeline, a_label_is_not_written_on_the_bar_of_another_fault) {
+    for (const std::int64_t first_end : {310, 600}) {
+        TimelineState state{.horizon = at(800), .cursor = at(0)};
+        state.marks = {{.time = at(300), .label = "Network partition", .until = at(first_end)},
+                       {.time = at(320), .label = "broker-2 crashed", .until = at(620)}};
+        const DrawList list = timeline(state, look());
+        const Rect axis = list.find("time")->bounds;
+        const auto label = std::ranges::find(list.items, "Network partition", &Item::text);
+        ASSERT_NE(label, list.items.end());
+        EXPECT_LT(label->rect.right(), axis.x + (0.4 * axis.width));
+    }
+}
+
 TEST(Timeline, no_text_covers_another_however_crowded_it_is) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
         auto random = core::RandomStream::named(seed, "timeline");

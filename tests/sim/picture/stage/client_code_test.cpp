@@ -27,7 +27,7 @@ TEST(ClientCode, follows_a_consumer_through_its_crash) {
     EXPECT_THAT(code_of(film.behind("record.effect", 2), "billing"), EndsWith("2. Done with #2"));
     EXPECT_THAT(code_of(film.behind("commit.sent", 2), "billing"), EndsWith("3. Committing"));
     EXPECT_THAT(code_of(film.behind("node.crashed"), "billing"),
-                EndsWith("2. Stopped after this line"));
+                EndsWith("2. Stopped here, before the commit"));
     EXPECT_THAT(code_of(film.behind("record.taken", 4), "billing"), EndsWith("2. Working on #3"));
     EXPECT_THAT(code_of(film.at(film.end()), "billing"), testing::HasSubstr("Line 1."));
 }

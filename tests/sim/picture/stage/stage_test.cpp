@@ -279,7 +279,8 @@ TEST(Stage, a_dot_never_jumps) {
     std::map<std::string, Point> before;
     for (std::int64_t us = 4000; us < 30000; us += 10) {
         const DrawList list =
-            stage::draw(film.at(core::Instant{us * 1000}), {light_theme(), "en", sizes[0]});
+            stage::draw(film.at(core::Instant{us * 1000}), {light_theme(), "en", sizes[0]},
+                        {.pace = stage::Pace::playing});
         std::map<std::string, Point> now;
         for (const Entity& entity : list.entities)
             if (entity.kind == EntityKind::message) now[entity.id] = entity.bounds.centre();

@@ -1,7 +1,7 @@
 brokerscope_test(sim/screen/sandbox
     SOURCES causes_test.cpp everything_test.cpp exposure_test.cpp picture_test.cpp random_actions_test.cpp sandbox_test.cpp
             saved_test.cpp score_test.cpp
-    DEPENDS sim/screen/sandbox/screen sim/screen/sandbox/model sim/run sim/scenario
+    DEPENDS sim/screen/sandbox/controls sim/screen/sandbox/model sim/run sim/scenario
     LIBRARIES fmt::fmt)
 
 add_test(NAME sandbox.twenty_thousand_actions

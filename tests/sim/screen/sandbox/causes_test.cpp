@@ -2,8 +2,8 @@
 
 #include "core/base/random.h"
 #include "sim/picture/stage/blockage.h"
-#include "sim/screen/sandbox/screen/staging.h"
-#include "sim/screen/sandbox/screen/words.h"
+#include "sim/screen/sandbox/controls/staging.h"
+#include "sim/screen/sandbox/controls/words.h"
 #include "tests/sim/screen/sandbox/player.h"
 
 #include <gmock/gmock.h>
@@ -21,8 +21,8 @@ protected:
         std::vector<std::optional<sim::stage::Blockage>> partitions, groups;
     };
     Blockages blockages() const {
-        const sim::stage::Options options = staged({}, screen.sandbox(), screen.state(), "en");
-        const sim::scene::Moment moment = screen.sandbox().run().moment();
+        const sim::stage::Options options = staged({}, controls.sandbox(), controls.state(), "en");
+        const sim::scene::Moment moment = controls.sandbox().run().moment();
         const sim::stage::Source source(moment, {sim::scene::light_theme()}, options);
         const sim::stage::BlockageFinder finder(source);
         Blockages all;
@@ -37,18 +37,8 @@ protected:
         press({"button:crash", "node:broker-1"});
     }
     void break_it_for_me() {
-        screen.end_search(break_it({}, [](auto, auto) { return true; }));
+        controls.end_search(break_it({}, [](auto, auto) { return true; }));
         wait(16);
-    }
-    void explain(const std::string& language) {
-        press({"button:explain"});
-        answer(language);
-    }
-    std::vector<std::string> steps() const {
-        std::vector<std::string> all;
-        for (const sim::scene::Entity& entity : picture().entities)
-            if (entity.id.starts_with("button:step:")) all.push_back(entity.name);
-        return all;
     }
 };
 
@@ -122,17 +112,17 @@ TEST_F(SandboxCauses, after_random_faults_exactly_the_stalled_partitions_have_a_
         settings.min_insync_replicas = from_1_to(settings.replication_factor);
         settings.acks = static_cast<Acks>(random.below(3));
         script.start.topics[0].groups = {2};
-        screen = Screen(script);
+        controls = Controls(script);
         const std::array tools{"crash", "power-loss", "isolate", "pause"};
         const std::array nodes{"broker-1",     "broker-2",   "broker-3",
                                "controller-1", "consumer-1", "consumer-2"};
         for (int fault = from_1_to(3); fault > 0; --fault) {
-            screen.press(std::string("button:") + tools[random.below(tools.size())]);
-            screen.press(std::string("node:") + nodes[random.below(nodes.size())]);
-            screen.press("button:cancel");
-            screen.advance(from_1_to(12));
+            controls.press(std::string("button:") + tools[random.below(tools.size())]);
+            controls.press(std::string("node:") + nodes[random.below(nodes.size())]);
+            controls.press("button:cancel");
+            controls.advance(from_1_to(12));
         }
-        screen.advance(90);
+        controls.advance(90);
         const auto effects = [&](int index) {
             return std::ranges::count_if(
                 run().account().records_in(sim::Score::sent), [&](sim::RecordId id) {
@@ -141,7 +131,7 @@ TEST_F(SandboxCauses, after_random_faults_exactly_the_stalled_partitions_have_a_
                 });
         };
         const std::array before{effects(0), effects(1)};
-        screen.advance(70);
+        controls.advance(70);
         const Blockages found = blockages();
         for (std::size_t i = 0; i < 2; ++i) {
             const bool is_stalled = effects(static_cast<int>(i)) == before[i];
@@ -149,7 +139,7 @@ TEST_F(SandboxCauses, after_random_faults_exactly_the_stalled_partitions_have_a_
             // A group's commit can time out, and then it processes a few more records.
             if (found.groups[0]) continue;
             EXPECT_EQ(found.partitions[i].has_value(), is_stalled)
-                << i << " " << screen.sandbox().scenario_text();
+                << i << " " << controls.sandbox().scenario_text();
         }
     }
     EXPECT_GT(stalled, 50);
@@ -162,7 +152,7 @@ TEST_F(SandboxCauses, a_healthy_cluster_is_never_called_blocked) {
                                "button:commit:auto", "button:partitions:-"}) {
         press({change});
         for (int frame = 0; frame < 150; ++frame) {
-            screen.advance(0.1);
+            controls.advance(0.1);
             ASSERT_THAT(blockages().partitions, testing::Each(std::nullopt)) << change;
             ASSERT_THAT(blockages().groups, testing::Each(std::nullopt)) << change;
         }
@@ -186,15 +176,15 @@ TEST_F(SandboxCauses, a_fix_for_one_problem_leads_to_the_next) {
     wait(12);
     press({"button:drop-response", "node:producer-1"});
     wait(4);
-    while (harm().lost == 0 && screen.sandbox().now() < core::Instant{} + core::seconds(120)) {
+    while (harm().lost == 0 && controls.sandbox().now() < core::Instant{} + core::seconds(120)) {
         press({"button:crash", "node:consumer-1-v2", "button:restart", "node:consumer-1-v2"});
-        for (int i = 0; i < 123; ++i) screen.advance(0.1);
+        for (int i = 0; i < 123; ++i) controls.advance(0.1);
     }
     press({"button:score:duplicated"});
     answer();
     press({"button:remedy"});
     while (!texts().contains("instead of") &&
-           screen.sandbox().now() < core::Instant{} + core::seconds(200))
+           controls.sandbox().now() < core::Instant{} + core::seconds(200))
         wait(1);
     EXPECT_THAT(texts(), HasSubstr("0 duplicated, instead of"));
     press({"button:next-problem"});
@@ -206,14 +196,14 @@ TEST_F(SandboxCauses, a_fix_for_one_problem_leads_to_the_next) {
 TEST_F(SandboxCauses, a_fix_that_has_no_control_is_offered_too) {
     Script script;
     script.start.topics[0].settings.commit = CommitMode::automatic;
-    screen = Screen(script);
+    controls = Controls(script);
     wait(3);
     press({"button:crash", "node:consumer-1", "button:restart", "node:consumer-1"});
     wait(20);
     press({"button:score:duplicated"});
-    explain("en");
+    answer();
     EXPECT_THAT(texts(), HasSubstr("skip known IDs"));
-    EXPECT_EQ(screen.press("button:trace"), Request::list_problems);
+    EXPECT_THAT(texts(), HasSubstr("\nRewind, try the fix\n"));
     press({"button:remedy"});
     wait(40);
     EXPECT_EQ(score("duplicated"), 0);
@@ -228,36 +218,33 @@ TEST_F(SandboxCauses, a_removed_group_is_not_waited_for) {
     EXPECT_GE(score("processed"), before + 35);
 }
 
-TEST_F(SandboxCauses, an_explanation_stays_on_the_board) {
+TEST_F(SandboxCauses, the_cause_arrives_without_moving_a_button_and_explain_asks_for_the_rest) {
     break_it_for_me();
-    const core::Instant asked = screen.sandbox().now();
-    const sim::scene::Rect broker = picture().find("node:broker-1")->bounds;
+    const auto last_buttons = [&] {
+        const auto line = controls.callout("en").parts.at(0).parts.at(0).parts.at(1).parts;
+        return std::pair(line.end()[-2].id, line.back().id);
+    };
+    const auto before = last_buttons();
     EXPECT_THAT(texts(), HasSubstr("Record #5 is lost."));
-    explain("en");
-    EXPECT_EQ(picture().find("node:broker-1")->bounds, broker);
+    answer();
+    EXPECT_EQ(last_buttons(), before);
     EXPECT_THAT(texts(), HasSubstr("#5 was acknowledged, and then lost."));
     EXPECT_THAT(texts(), HasSubstr("producer-1 got its acknowledgment before"));
-    EXPECT_THAT(described("mark:callout"), HasSubstr("acks=all"));
-    EXPECT_THAT(steps().front(), HasSubstr("broker-2 stores #5 in orders/0"));
-    press({"button:step:0"});
-    EXPECT_EQ(score("lost"), 0) << "the board is at that moment";
-    EXPECT_EQ(described("button:step:0"), "selected");
-    EXPECT_NE(picture().find("button:remedy"), nullptr);
-    press({"button:dismiss"});
-    EXPECT_EQ(screen.sandbox().now(), asked);
+    EXPECT_EQ(controls.press("button:explain"), Request::explain);
+    EXPECT_EQ(controls.focus().value().record, "producer-1/5");
 }
 
-TEST_F(SandboxCauses, every_kind_of_record_has_steps_in_both_languages) {
+TEST_F(SandboxCauses, every_kind_of_harm_has_a_cause_in_both_languages) {
     press({"button:commit:before", "button:drop-response", "node:producer-1"});
     wait(12);
     press({"button:isolate", "node:broker-1"});
     wait(30);
-    for (const std::string name : {"lost", "duplicated", "out-of-order", "processed", "waiting"})
+    for (const std::string name : {"lost", "duplicated", "out-of-order"})
         for (const std::string language : {"en", "zh"}) {
             ASSERT_GT(score(name), 0) << name;
             press({"button:score:" + name});
-            explain(language);
-            EXPECT_FALSE(steps().empty()) << name << texts();
+            answer(language);
+            EXPECT_EQ(blocks(language).at(1).id, "calloutDetail") << name << texts();
             press({"button:dismiss"});
         }
 }

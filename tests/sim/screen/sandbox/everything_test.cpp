@@ -15,12 +15,12 @@ void for_each_entry(const std::vector<std::string>& presses,
                     const std::function<void(SandboxPlayer&)>& use) {
     SandboxPlayer player;
     Request request = Request::none;
-    for (const std::string& entity : presses) request = player.screen.press(entity);
+    for (const std::string& entity : presses) request = player.controls.press(entity);
     if (request != Request::choose) {
         SCOPED_TRACE(fmt::format("{}", fmt::join(presses, " ")));
         return use(player);
     }
-    const Menu menu = player.screen.menu("en");
+    const Menu menu = player.controls.menu("en");
     for (const Menu::Entry& entry : menu.entries) {
         // The ways to do one action differ little.
         if (entry.entity.starts_with("use:way:") && &entry != menu.entries.data()) continue;
@@ -34,9 +34,9 @@ TEST(SandboxFaults, each_one_of_a_menu_is_saved_and_replays_as_it_was_seen) {
     std::string all;
     for (const char* node : {"node:broker-1", "node:consumer-1"})
         for_each_entry({"button:other", node}, [&](SandboxPlayer& player) {
-            ASSERT_EQ(player.screen.sandbox().script().steps.size(), 1U);
+            ASSERT_EQ(player.controls.sandbox().script().steps.size(), 1U);
             player.wait(6);
-            const std::string file = player.screen.saved_text();
+            const std::string file = saved_text(player.controls.sandbox().saved());
             all += file;
             const SavedSandbox saved = parse_saved(file).value();
             Playthrough again(Deployment(saved.script).scenario_text(time_max));
@@ -51,10 +51,10 @@ TEST(SandboxFaults, restart_ends_one_that_lasts) {
     SandboxPlayer player;
     for (const char* entity :
          {"button:other", "node:broker-1", "use:act:disk.stall", "use:way:open"})
-        player.screen.press(entity);
-    EXPECT_TRUE(player.screen.sandbox().deployment().has_fault("broker-1"));
+        player.controls.press(entity);
+    EXPECT_TRUE(player.controls.sandbox().deployment().has_fault("broker-1"));
     player.press({"button:restart", "node:broker-1"});
-    EXPECT_THAT(player.screen.scenario_text(), HasSubstr("heal: action-1"));
+    EXPECT_THAT(player.controls.sandbox().scenario_text(), HasSubstr("heal: action-1"));
 }
 
 TEST(SandboxFaults, one_on_a_disk_or_a_link_is_in_the_picture) {
@@ -62,9 +62,10 @@ TEST(SandboxFaults, one_on_a_disk_or_a_link_is_in_the_picture) {
     for (const char* entity :
          {"button:other", "node:broker-1", "use:act:disk.stall", "use:way:open", "button:other",
           "node:broker-1", "use:link:broker-1~broker-2", "use:act:cut", "use:way:open"})
-        player.screen.press(entity);
+        player.controls.press(entity);
     player.wait(1);
-    const auto picture = player.screen.frame(sim::scene::light_theme(), "en", {1366, 700});
+    const auto picture =
+        player.controls.picture({sim::scene::light_theme(), "en", {1366, 520}}, true);
     EXPECT_NE(picture.find("mark:disk:hangs@broker-1"), nullptr);
     EXPECT_NE(picture.find("link:broker-1~broker-2"), nullptr);
 }
@@ -72,33 +73,34 @@ TEST(SandboxFaults, one_on_a_disk_or_a_link_is_in_the_picture) {
 TEST(SandboxFaults, a_click_on_a_node_leads_to_its_menu_and_the_clock_waits_for_the_choice) {
     SandboxPlayer player;
     player.press({"node:broker-1"});
-    ASSERT_NE(player.picture().find("button:actions"), nullptr);
-    ASSERT_EQ(player.screen.press("button:actions"), Request::choose);
-    EXPECT_FALSE(player.screen.sandbox().run().playing());
-    player.screen.press("use:crash");
-    EXPECT_TRUE(player.screen.sandbox().run().playing());
+    ASSERT_TRUE(player.shows("button:actions"));
+    ASSERT_EQ(player.controls.press("button:actions"), Request::choose);
+    EXPECT_FALSE(player.controls.sandbox().run().playing());
+    player.controls.press("use:crash");
+    EXPECT_TRUE(player.controls.sandbox().run().playing());
 }
 
 TEST(SandboxLinks, one_holds_the_record_of_the_callout) {
     SandboxPlayer player;
     player.wait(5);
     player.press({"button:play", "button:score:sent", "button:score:sent"});
-    const Sandbox& own = player.screen.sandbox();
-    Screen other;
+    const Sandbox& own = player.controls.sandbox();
+    Controls other;
     other.open(own.script(), own.now(), own.live());
-    other.show_again(player.screen.shown());
+    other.show_again(player.controls.shown());
     other.advance(0.1);
     ASSERT_TRUE(other.focus());
-    EXPECT_EQ(other.focus().value().record, player.screen.focus().value().record);
+    EXPECT_EQ(other.focus().value().record, player.controls.focus().value().record);
 }
 
 TEST(SandboxSettings, one_holds_for_later_clients_and_topics_too) {
     SandboxPlayer player;
     for (const char* path : {R"(clients.producer-1.producer."linger.ms")",
                              R"(cluster.topics.orders.config."flush.messages")"})
-        player.screen.edit_settings({sim::ui::Verb::set, "7", path}, "en");
+        player.controls.edit_settings({sim::ui::Verb::set, "7", path}, "en");
     player.press({"button:acks:all", "button:topics:+"});
-    const auto story = sim::scenario::load(player.screen.scenario_text(), "saved.yaml").value();
+    const auto story =
+        sim::scenario::load(player.controls.sandbox().scenario_text(), "saved.yaml").value();
     for (const char* producer : {"producer-1", "producer-1-v2", "producer-2"})
         EXPECT_EQ(story.client(producer)->producer->config.at("linger.ms"), "7") << producer;
     for (const char* topic : {"orders", "payments"})
@@ -125,7 +127,7 @@ TEST(SandboxSettings, each_choice_of_the_form_runs_or_is_refused_with_a_reason) 
                         with_settings({}, std::array{field.path + "=" + choice}, "en");
                     EXPECT_NE(script.error_or("taken"), "");
                     if (!script) continue;
-                    SandboxPlayer player{Screen(*script)};
+                    SandboxPlayer player{Controls(*script)};
                     EXPECT_GT(player.counted(sim::Score::sent), 0);
                     EXPECT_FALSE(player.picture().items.empty());
                     ++taken;

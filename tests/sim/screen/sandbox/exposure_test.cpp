@@ -23,8 +23,8 @@ Outcomes outcomes_of(const Trial& trial) {
     for (int moment = 0; moment < moments; ++moment) {
         Script script;
         script.start.topics.front().settings = trial.settings;
-        SandboxPlayer player{Screen(script)};
-        player.screen.advance(0.01 + moment * 0.127);
+        SandboxPlayer player{Controls(script)};
+        player.controls.advance(0.01 + moment * 0.127);
         player.press({"button:" + trial.tool});
         const bool warns = player.described("node:" + trial.node).contains(trial.warning);
         EXPECT_TRUE(!warns || player.texts().contains(trial.warning));

@@ -1,9 +1,11 @@
 #pragma once
-// A user of the sandbox's screen, who can press only what the picture shows.
+// A user of the sandbox, who can press only what it shows.
 
+#include "sim/picture/scene/side_by_side.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/screen/sandbox/screen/screen.h"
+#include "sim/screen/sandbox/controls/controls.h"
+#include "sim/screen/sandbox/model/saved_sandbox.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -14,14 +16,39 @@
 namespace brokerscope::tests {
 
 struct SandboxPlayer {
-    sim::scene::DrawList picture(std::string_view language = "en") const {
-        return screen.draw(sim::scene::light_theme(), language, {1366, 604});
+    /// The stage, and the transport bar below it. Without a height, they are a phone's.
+    sim::scene::DrawList picture(std::string_view language = "en",
+                                 sim::scene::Size size = {1366, 430}) const {
+        const sim::scene::Theme& theme = sim::scene::light_theme();
+        sim::scene::DrawList list = controls.picture({theme, language, size});
+        size.height = sim::stage::transport_height(size.width);
+        sim::scene::append(list,
+                           sim::stage::draw(controls.transport(language), {theme, language, size}),
+                           {0, list.size.height});
+        return list;
+    }
+    /// The texts and the buttons of the callout and of the controls.
+    std::vector<sim::ui::Block> blocks(std::string_view language = "en") const {
+        std::vector<sim::ui::Block> all;
+        const auto add = [&](this const auto& self, const sim::ui::Block& block) -> void {
+            if (!block.text.empty()) all.push_back(block);
+            for (const sim::ui::Block& part : block.parts) self(part);
+        };
+        add(controls.callout(language));
+        add(controls.page(language));
+        return all;
+    }
+    bool shows(const std::string& entity) const {
+        return picture().find(entity) != nullptr ||
+               std::ranges::any_of(
+                   blocks(), [&](const sim::ui::Block& one) { return one.action.value == entity; });
     }
     /// Everything that is written on the screen, a line for each text.
     std::string texts() const {
         std::string all;
         for (const sim::scene::Item& item : picture().items)
             if (!item.text.empty()) all += item.text + "\n";
+        for (const sim::ui::Block& block : blocks()) all += block.text + "\n";
         return all;
     }
     std::string described(const std::string& id) const {
@@ -33,40 +60,41 @@ struct SandboxPlayer {
     std::int64_t score(const std::string& name) const {
         return std::strtoll(described("button:score:" + name).c_str(), nullptr, 10);
     }
-    /// The host's part of an explanation.
+    /// The host's part of finding a cause and a fix, which a long run waits to be asked for.
     void answer(const std::string& language = "en") {
-        if (const auto inquiry = screen.take_inquiry(language))
-            screen.show_answer(*inquiry, sim::sandbox::answer_to(*inquiry, [] { return true; }));
+        if (shows("button:find-fix")) controls.press("button:find-fix");
+        if (const auto inquiry = controls.take_inquiry(language))
+            controls.show_answer(*inquiry, sim::sandbox::answer_to(*inquiry, [] { return true; }));
     }
     /// Opens the further controls for one press if that needs them.
     void press(std::initializer_list<std::string> entities) {
         for (const std::string& entity : entities) {
-            const bool is_hidden = picture().find(entity) == nullptr;
-            if (is_hidden) screen.press("button:more");
-            EXPECT_NE(picture().find(entity), nullptr) << entity << " is not on the screen";
-            screen.press(entity);
-            EXPECT_FALSE(std::holds_alternative<sim::sandbox::Refusal>(screen.state().notice))
+            const bool is_hidden = !shows(entity);
+            if (is_hidden) controls.press("button:more");
+            EXPECT_TRUE(shows(entity)) << entity << " is not on the screen";
+            controls.press(entity);
+            EXPECT_FALSE(std::holds_alternative<sim::sandbox::Refusal>(controls.state().notice))
                 << entity << " is refused";
-            if (is_hidden) screen.press("button:more");
-            while (screen.sandbox().is_catching_up()) screen.advance(0);
+            if (is_hidden) controls.press("button:more");
+            while (controls.sandbox().is_catching_up()) controls.advance(0);
         }
     }
     void wait(int seconds) {
-        for (int i = 0; i < seconds * 10; ++i) screen.advance(0.1);
+        for (int i = 0; i < seconds * 10; ++i) controls.advance(0.1);
     }
-    const sim::sandbox::Playthrough& run() const { return screen.sandbox().run(); }
+    const sim::sandbox::Playthrough& run() const { return controls.sandbox().run(); }
     std::int64_t counted(sim::Score score) const {
-        return screen.sandbox().account().scores()[score];
+        return controls.sandbox().account().scores()[score];
     }
     std::int64_t processed() const { return counted(sim::Score::processed); }
     std::int64_t acked() const { return counted(sim::Score::acked); }
     sim::HarmCounts harm() const {
-        return sim::count_harm(screen.sandbox().account().harms(), run().view().last_event());
+        return sim::count_harm(controls.sandbox().account().harms(), run().view().last_event());
     }
 
     /// The report of `brokerscope run` on the saved file.
     sim::Report saved_report() const {
-        auto loaded = sim::scenario::load(screen.sandbox().scenario_text(), "saved.yaml");
+        auto loaded = sim::scenario::load(controls.sandbox().scenario_text(), "saved.yaml");
         if (!loaded) {
             ADD_FAILURE() << loaded.error().lines().front();
             return {};
@@ -76,7 +104,7 @@ struct SandboxPlayer {
         return saved.report();
     }
 
-    sim::sandbox::Screen screen;
+    sim::sandbox::Controls controls;
 };
 
 inline std::int64_t found_by(const sim::Report& report, std::string_view check) {

@@ -14,15 +14,15 @@ namespace {
 using namespace sim::sandbox;
 
 void check_saved_file(SandboxPlayer& player) {
-    player.screen.press("button:live");
-    while (player.screen.sandbox().is_catching_up()) player.screen.advance(0);
-    player.screen.press("button:forward");
-    const Sandbox& sandbox = player.screen.sandbox();
+    player.controls.press("button:live");
+    while (player.controls.sandbox().is_catching_up()) player.controls.advance(0);
+    player.controls.press("button:forward");
+    const Sandbox& sandbox = player.controls.sandbox();
     const std::string text = sandbox.scenario_text();
     Playthrough saved(text);
     saved.go_to(sandbox.now());
     ASSERT_EQ(history_of(saved), history_of(sandbox.run())) << text;
-    const auto reopened = parse_saved(saved_text(sandbox));
+    const auto reopened = parse_saved(saved_text(sandbox.saved()));
     ASSERT_TRUE(reopened) << text;
     EXPECT_EQ(Deployment(reopened->script).scenario_text(time_max),
               Deployment(sandbox.script()).scenario_text(time_max));
@@ -35,14 +35,11 @@ void check_saved_file(SandboxPlayer& player) {
 void press_at_random(std::uint64_t seed, int actions) {
     SandboxPlayer player;
     auto random = core::RandomStream::named(seed, "sandbox user");
-    const std::array<sim::scene::Size, 4> sizes{{{1366, 604}, {640, 360}, {1920, 1030}, {390, 0}}};
+    const std::array<sim::scene::Size, 4> sizes{{{1366, 430}, {640, 120}, {1920, 820}, {390, 0}}};
     for (int action = 1; action <= actions && !testing::Test::HasFailure(); ++action) {
         const char* language = random.below(2) == 0 ? "en" : "zh";
         const sim::scene::Size size = sizes[random.below(sizes.size())];
-        const sim::scene::Theme& theme = sim::scene::light_theme();
-        const sim::scene::DrawList list =
-            size.height > 0 ? player.screen.draw(theme, language, size)
-                            : player.screen.draw_upright(theme, language, size.width);
+        const sim::scene::DrawList list = player.picture(language, size);
         for (const sim::scene::Item& item : list.items)
             ASSERT_TRUE(sim::scene::has_glyphs(item.text)) << item.text;
         std::set<std::string> ids;
@@ -52,18 +49,21 @@ void press_at_random(std::uint64_t seed, int actions) {
             const bool is_node = entity.id.starts_with("node:");
             if (entity.id == "button:reset" && random.below(8) != 0) continue;
             if (entity.id.starts_with("record:") && random.below(8) != 0) continue;
-            if (is_node == player.screen.status().is_aiming) choices.push_back(entity.id);
+            if (is_node == player.controls.status().is_aiming) choices.push_back(entity.id);
         }
+        for (const sim::ui::Block& block : player.blocks(language))
+            if (!block.action.value.empty() && !player.controls.status().is_aiming)
+                choices.push_back(block.action.value);
         choices.emplace_back(random.below(2) == 0 ? "button:cancel" : "button:redo");
         const std::string& choice = choices[random.below(choices.size())];
         // An explanation reruns the whole script, so only short ones get theirs.
-        player.screen.press(choice, static_cast<double>(random.below(100)) / 99);
-        if (player.screen.state().shows_whole_answer() &&
-            player.screen.sandbox().script().steps.size() < 20)
+        player.controls.press(choice, static_cast<double>(random.below(100)) / 99);
+        if (choice.starts_with("button:score:") &&
+            player.controls.sandbox().script().steps.size() < 20)
             player.answer(language);
-        if (!player.screen.sandbox().run().playing() && random.below(2) == 0)
-            player.screen.press("button:play");
-        player.screen.advance(static_cast<double>(random.below(30)) / 10);
+        if (!player.controls.sandbox().run().playing() && random.below(2) == 0)
+            player.controls.press("button:play");
+        player.controls.advance(static_cast<double>(random.below(30)) / 10);
         if (action % 100 == 0) check_saved_file(player);
     }
 }

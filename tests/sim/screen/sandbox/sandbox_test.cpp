@@ -18,7 +18,7 @@ protected:
     void crash_a_leader_with_an_unreplicated_record() {
         press({"button:crash"});
         for (int frame = 0; frame < 2000; ++frame) {
-            screen.advance(0.02);
+            controls.advance(0.02);
             const sim::scene::DrawList list = picture();
             for (const sim::scene::Item& item : list.items)
                 if (item.text == "not replicated") return press({list.hit(item.rect.centre())->id});
@@ -34,6 +34,29 @@ TEST_F(SandboxTest, opens_on_a_cluster_that_is_already_at_work) {
     EXPECT_GE(processed(), before + 18);
     EXPECT_FALSE(harm().any());
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+}
+
+TEST_F(SandboxTest, dragging_the_end_of_a_fault_moves_its_restart) {
+    press({"button:crash", "node:broker-1"});
+    wait(12);
+    EXPECT_FALSE(shows("fault-end:0")) << "it is still growing";
+    press({"button:play"});
+    const auto drag_to = [&](double seconds) {
+        ASSERT_TRUE(shows("fault-end:0"));
+        controls.press("fault-end:0", seconds / 40);
+        controls.press("button:drop");
+        while (controls.sandbox().is_catching_up()) controls.advance(0);
+    };
+    drag_to(17);
+    EXPECT_TRUE(run().is_running("broker-1"));
+    EXPECT_THAT(described("fault-end:0"), HasSubstr("17.0"));
+    drag_to(20);
+    EXPECT_THAT(described("fault-end:0"), HasSubstr("20.0"));
+    EXPECT_EQ(controls.sandbox().script().steps.size(), 2U);
+    drag_to(39);
+    EXPECT_FALSE(run().is_running("broker-1"));
+    press({"button:undo"});
+    EXPECT_THAT(described("fault-end:0"), HasSubstr("20.0"));
 }
 
 TEST_F(SandboxTest, another_controller_becomes_active_when_the_active_one_crashes) {
@@ -93,8 +116,8 @@ TEST_F(SandboxTest, the_commit_mode_decides_between_a_loss_and_a_duplicate) {
             Script script;
             script.start.topics[0].settings.commit =
                 mode == "before" ? CommitMode::before : CommitMode::after;
-            screen = Screen(script);
-            screen.advance(5 + 0.15 * delay);
+            controls = Controls(script);
+            controls.advance(5 + 0.15 * delay);
             press({"button:crash", "node:consumer-1"});
             wait(2);
             press({"button:restart", "node:consumer-1"});
@@ -115,9 +138,9 @@ TEST_F(SandboxTest, a_client_setting_takes_effect_by_a_restart_and_leaves_the_pa
     press({"button:acks:all", "button:brokers:+", "button:groups:+", "button:topics:+",
            "button:topic:0"});
     EXPECT_THAT(texts(), HasSubstr("restarting"));
-    screen.press("button:back");
-    screen.press("button:forward");
-    Playthrough replayed(screen.sandbox().scenario_text());
+    controls.press("button:back");
+    controls.press("button:forward");
+    Playthrough replayed(controls.sandbox().scenario_text());
     replayed.go_to(Sandbox::opening);
     EXPECT_EQ(history_of(replayed), before);
     press({"button:play"});
@@ -146,9 +169,9 @@ TEST_F(SandboxTest, min_insync_replicas_stops_acks_all_writes_without_a_restart)
 TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_contains) {
     press({"button:play"});
     for (const std::string key : {"alice", "{n}: \"x\", #", "客户", "}", "null"}) {
-        screen.set_key(key);
+        controls.set_key(key);
         press({"button:send:producer-1", "button:send:producer-1", "button:send:producer-1"});
-        screen.press("button:forward");
+        controls.press("button:forward");
         std::vector<std::int32_t> partitions;
         for (const sim::RecordId record : run().account().records_in(sim::Score::sent))
             if (run().content_of(record).key == key)
@@ -161,26 +184,26 @@ TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_co
 
 TEST_F(SandboxTest, a_record_shows_its_chosen_value_and_equal_values_are_no_duplicates) {
     for (const std::string value : {"paid", "{n}: \"x\", #", "客户", "null"}) {
-        screen.set_value(value);
+        controls.set_value(value);
         const std::size_t sent = run().account().records_in(sim::Score::sent).size();
-        screen.press("button:send:producer-1");
-        screen.press("button:send:producer-1");
+        controls.press("button:send:producer-1");
+        controls.press("button:send:producer-1");
         wait(3);
-        screen.press(fmt::format("record:producer-1/{}@log", sent + 2));
+        controls.press(fmt::format("record:producer-1/{}@log", sent + 2));
         EXPECT_THAT(texts(), HasSubstr("Its value is “" + value + "”"));
-        screen.press(fmt::format("record:producer-1/{}@log", sent + 3));
+        controls.press(fmt::format("record:producer-1/{}@log", sent + 3));
         EXPECT_THAT(texts(), Not(HasSubstr("Its value")));
-        screen.set_key("");
+        controls.set_key("");
     }
     EXPECT_FALSE(harm().any());
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
-    screen.set_value(std::string(257, 'x'));
-    screen.press("button:send:producer-1");
+    controls.set_value(std::string(257, 'x'));
+    controls.press("button:send:producer-1");
     EXPECT_THAT(texts(), HasSubstr("A value can have at most 256 bytes"));
 }
 
 TEST_F(SandboxTest, another_replication_factor_reassigns_the_partitions_with_their_records) {
-    screen.press("button:replicas:+");
+    controls.press("button:replicas:+");
     EXPECT_THAT(texts(), HasSubstr("needs its own running broker"));
     press({"button:brokers:+"});
     wait(6);
@@ -205,7 +228,7 @@ TEST_F(SandboxTest, another_replication_factor_reassigns_the_partitions_with_the
 TEST_F(SandboxTest, records_that_a_consumer_skips_at_reused_offsets_count_as_lost) {
     Script script;
     script.start.topics[0].settings = {.partitions = 1, .replication_factor = 1};
-    screen = Screen(script);
+    controls = Controls(script);
     const sim::trace::Partition orders{*run().view().names().find("orders"), 0};
     const std::string leader = "node:" + broker_name(run().view().partition(orders)->leader.value);
     wait(2);
@@ -221,7 +244,7 @@ TEST_F(SandboxTest, records_that_a_consumer_skips_at_reused_offsets_count_as_los
     for (int i = 0; i < harm().lost; ++i) {
         press({"button:score:lost"});
         answer();
-        callouts += described("mark:callout") + "\n" + texts();
+        callouts += texts() + "\n" + texts();
     }
     EXPECT_THAT(callouts, HasSubstr("group-1 never processed #22."));
     EXPECT_THAT(callouts, HasSubstr("#14 was acknowledged, and then lost."));
@@ -243,30 +266,30 @@ TEST_F(SandboxTest, a_record_that_was_sent_with_acks_0_is_never_called_acked) {
     press({"button:acks:0"});
     wait(20);
     press({"button:score:processed"});
-    EXPECT_THAT(described("mark:callout"), HasSubstr("does not wait for acks, and it has been"));
+    EXPECT_THAT(texts(), HasSubstr("does not wait for acks, and it has been"));
 }
 
 TEST_F(SandboxTest, a_rewind_shows_the_score_and_the_picture_of_that_moment) {
     crash_a_leader_with_an_unreplicated_record();
     press({"button:play"});
     const std::string before = history_of(run());
-    const sim::Scores scores = screen.sandbox().account().scores();
-    for (int step = 0; step < 150; ++step) screen.press("button:forward");
+    const sim::Scores scores = controls.sandbox().account().scores();
+    for (int step = 0; step < 150; ++step) controls.press("button:forward");
     ASSERT_GT(score("lost"), 0);
     press({"button:rewind", "button:rewind", "button:rewind"});
     EXPECT_EQ(history_of(run()), before);
-    EXPECT_EQ(screen.sandbox().account().scores().counts, scores.counts);
+    EXPECT_EQ(controls.sandbox().account().scores().counts, scores.counts);
     EXPECT_THAT(texts(), Not(HasSubstr("acked, but lost")));
 }
 
 TEST_F(SandboxTest, after_a_rewind_no_record_waits_for_a_group_that_comes_later) {
     wait(10);
-    const sim::Scores before = screen.sandbox().account().scores();
+    const sim::Scores before = controls.sandbox().account().scores();
     press({"button:groups:+"});
     wait(5);
-    screen.seek(Sandbox::opening + core::seconds(10));
+    controls.seek(Sandbox::opening + core::seconds(10));
     EXPECT_GT(processed(), 0);
-    EXPECT_EQ(screen.sandbox().account().scores().counts, before.counts);
+    EXPECT_EQ(controls.sandbox().account().scores().counts, before.counts);
 }
 
 TEST_F(SandboxTest, the_timeline_has_the_later_faults_again_after_an_undo) {
@@ -279,6 +302,32 @@ TEST_F(SandboxTest, the_timeline_has_the_later_faults_again_after_an_undo) {
     EXPECT_THAT(texts(), HasSubstr("broker-1 crashed"));
 }
 
+TEST_F(SandboxTest, actions_that_a_change_replaces_are_handed_to_the_host_once) {
+    const auto replaced_steps = [&] {
+        const auto replaced = controls.take_replaced();
+        return replaced ? replaced->script.steps.size() : 0;
+    };
+    wait(10);
+    press({"button:crash", "node:broker-1", "button:consumers:+"});
+    EXPECT_EQ(replaced_steps(), 0U);
+    press({"button:rewind", "button:pause", "node:broker-2"});
+    EXPECT_EQ(replaced_steps(), 2U);
+    EXPECT_EQ(replaced_steps(), 0U);
+    press({"button:controllers:+"});
+    EXPECT_EQ(replaced_steps(), 1U);
+    press({"button:brokers:+"});
+    controls.end_search(break_it({}, [](auto, auto) { return true; }));
+    EXPECT_EQ(replaced_steps(), 1U);
+}
+
+TEST_F(SandboxTest, undo_reaches_the_start_after_any_number_of_changes) {
+    press({"button:brokers:+", "button:reset"});
+    for (int i = 0; i < 120; ++i) press({"button:send:producer-1"});
+    for (int i = 0; i < 121; ++i) controls.press("button:undo");
+    while (controls.sandbox().is_catching_up()) controls.advance(0);
+    EXPECT_EQ(controls.sandbox().deployment().brokers(), 3);
+}
+
 TEST_F(SandboxTest, every_reordering_has_its_cause_and_another_group_repeats_nothing) {
     press({"button:partitions:+"});
     wait(20);
@@ -286,7 +335,7 @@ TEST_F(SandboxTest, every_reordering_has_its_cause_and_another_group_repeats_not
     wait(35);
     ASSERT_GT(score("out-of-order"), 2);
     for (int i = 0; i < 3; ++i) {
-        press({"button:score:out-of-order", "button:explain"});
+        press({"button:score:out-of-order"});
         answer();
         EXPECT_THAT(texts(),
                     testing::AllOf(HasSubstr(" overtook #"), HasSubstr("different partitions"),
@@ -295,9 +344,9 @@ TEST_F(SandboxTest, every_reordering_has_its_cause_and_another_group_repeats_not
 }
 
 TEST_F(SandboxTest, break_it_plays_a_loss_under_acks_1) {
-    EXPECT_EQ(screen.press("button:break"), Request::search);
-    screen.end_search(
-        break_it(screen.sandbox().deployment().setup(), [](auto, auto) { return true; }));
+    EXPECT_EQ(controls.press("button:break"), Request::search);
+    controls.end_search(
+        break_it(controls.sandbox().deployment().setup(), [](auto, auto) { return true; }));
     EXPECT_EQ(harm().lost, 0) << "it starts before the fault";
     wait(60);
     ASSERT_GT(harm().lost, 0);
@@ -310,7 +359,7 @@ TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
         return static_cast<std::int64_t>(heap.uordblks + heap.hblkhd);
     };
     const std::int64_t before = allocated();
-    for (int minute = 0; minute < 60; ++minute) screen.advance(60);
+    for (int minute = 0; minute < 60; ++minute) controls.advance(60);
     const std::int64_t growth = allocated() - before;
     EXPECT_GT(processed(), 3500);
     EXPECT_LT(growth, 16 << 20);
@@ -323,24 +372,24 @@ TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
                    (std::clock() - start) * 1000 / CLOCKS_PER_SEC);
     };
     const auto catch_up = [&] {
-        while (screen.sandbox().is_catching_up()) screen.advance(0);
+        while (controls.sandbox().is_catching_up()) controls.advance(0);
     };
     fmt::print("an hour takes {} KiB\n", growth >> 10);
     time("a minute of play", [&] { wait(60); });
     time("a fault", [&] { press({"button:crash", "node:broker-1"}); });
     time("a new consumer, until it is drawn", [&] {
-        screen.press("button:consumers:+");
+        controls.press("button:consumers:+");
         EXPECT_NE(picture().find("node:consumer-2"), nullptr);
     });
-    EXPECT_TRUE(screen.sandbox().is_catching_up()) << "a long replay must not block a frame";
+    EXPECT_TRUE(controls.sandbox().is_catching_up()) << "a long replay must not block a frame";
     time("the replay after it", catch_up);
     time("an undo, until it is drawn", [&] {
-        screen.press("button:undo");
+        controls.press("button:undo");
         EXPECT_EQ(picture().find("node:consumer-2"), nullptr);
     });
     catch_up();
-    time("a rewind", [&] { screen.press("button:rewind"); });
-    EXPECT_FALSE(screen.sandbox().is_catching_up());
+    time("a rewind", [&] { controls.press("button:rewind"); });
+    EXPECT_FALSE(controls.sandbox().is_catching_up());
     EXPECT_EQ(score("sent"), sent_by_producers(run())) << "a stopped clock has no lag";
 }
 
@@ -353,16 +402,15 @@ TEST_F(SandboxTest, a_group_switches_to_a_share_group_and_back) {
 
     press({"button:drop-request", "node:consumer-1"});
     for (int second = 0; second < 40 && score("duplicated") == 0; ++second) wait(1);
-    press({"button:explain"});
     answer();
     EXPECT_TRUE(texts().contains("share session ended before it acknowledged the record."))
         << texts();
-    EXPECT_TRUE(screen.sandbox().scenario_text().contains("share-consumer:"));
+    EXPECT_TRUE(controls.sandbox().scenario_text().contains("share-consumer:"));
     EXPECT_EQ(found_by(saved_report(), "lost-effect"), 0);
 
-    press({"button:dismiss", "button:play", "button:group-type:consumer"});
+    press({"button:dismiss", "button:group-type:consumer"});
     wait(10);
-    EXPECT_FALSE(screen.sandbox().scenario_text().contains("share"));
+    EXPECT_FALSE(controls.sandbox().scenario_text().contains("share"));
     EXPECT_GT(processed(), 5);
 }
 
@@ -371,7 +419,7 @@ TEST_F(SandboxTest, a_phone_shows_the_locks_of_every_share_consumer) {
     for (int members = 2; members <= 4; ++members) {
         press({"button:consumers:+"});
         wait(20);
-        const auto list = screen.draw_upright(sim::scene::light_theme(), "en", 390);
+        const auto list = picture("en", {390, 0});
         const auto is_lock = [](const sim::scene::Item& item) {
             return item.text.starts_with("Lock on") || item.text == "No locks";
         };
@@ -386,9 +434,8 @@ TEST_F(SandboxTest, no_text_is_cut_in_either_language) {
         for (const char* language : {"en", "zh"})
             for (answer(language); const sim::scene::Item& item : picture(language).items)
                 EXPECT_TRUE(!item.text.ends_with("…") || item.text.contains("Save") ||
-                            item.text.contains("保存") || item.text.contains("alice") ||
-                            item.text == "Rebalancing…" || item.text == "再均衡中…" ||
-                            item.text == "Value…" || item.text == "值…")
+                            item.text.contains("保存") || item.text == "Rebalancing…" ||
+                            item.text == "再均衡中…")
                     << item.text;
     }
 }

@@ -14,17 +14,17 @@ class SandboxFile : public testing::Test, public SandboxPlayer {};
 TEST_F(SandboxFile, reopens_at_its_cursor_with_its_reassignments_and_its_future) {
     press({"button:brokers:+"});
     wait(6);
-    screen.set_value("a\n# sandbox-script 客户\u2028");
+    controls.set_value("a\n# sandbox-script 客户\u2028");
     press({"button:replicas:+", "button:send:producer-1"});
     wait(20);
     press({"button:crash", "node:broker-1", "button:rewind"});
-    const std::string file = saved_text(screen.sandbox());
+    const std::string file = saved_text(controls.sandbox().saved());
     EXPECT_TRUE(sim::scenario::load(file, "saved.yaml"));
     const auto saved = parse_saved(file);
     ASSERT_TRUE(saved);
-    Screen reopened;
+    Controls reopened;
     reopened.open(saved->script, saved->now, saved->live);
-    EXPECT_EQ(saved_text(reopened.sandbox()), file);
+    EXPECT_EQ(saved_text(reopened.sandbox().saved()), file);
     EXPECT_EQ(history_of(reopened.sandbox().run()), history_of(run()));
 }
 
@@ -45,7 +45,7 @@ TEST_F(SandboxFile, a_rebalance_after_a_new_partition_names_the_topic) {
     press({"button:partitions:+"});
     std::string seen;
     for (int tenth = 0; tenth < 120; ++tenth) {
-        screen.advance(0.1);
+        controls.advance(0.1);
         seen += texts();
     }
     EXPECT_TRUE(seen.contains("the topics changed"));
@@ -68,7 +68,7 @@ TEST(SandboxLink, of_every_version_has_the_same_commands) {
 
 TEST_F(SandboxFile, survives_an_editor_but_not_an_edit) {
     press({"button:crash", "node:broker-1"});
-    std::string file = saved_text(screen.sandbox());
+    std::string file = saved_text(controls.sandbox().saved());
     std::string windows = "\xEF\xBB\xBF# For Monday's class\r\n\r\n";
     for (const char sign : file) windows += sign == '\n' ? "\r\n" : std::string(1, sign);
     EXPECT_TRUE(parse_saved(windows));
@@ -76,7 +76,7 @@ TEST_F(SandboxFile, survives_an_editor_but_not_an_edit) {
     EXPECT_FALSE(parse_saved(file.substr(0, file.size() - 9)));
     EXPECT_FALSE(parse_saved(file + "variants: [{name: mine}]\n"));
     EXPECT_FALSE(parse_saved(file.replace(file.find("acks: 1"), 7, "acks: 0")));
-    EXPECT_FALSE(parse_saved(screen.sandbox().scenario_text()));
+    EXPECT_FALSE(parse_saved(controls.sandbox().scenario_text()));
 }
 
 }  // namespace

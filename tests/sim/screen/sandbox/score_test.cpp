@@ -96,16 +96,16 @@ TEST(SandboxScore, is_that_of_the_saved_file_at_the_same_moment_after_a_corrupti
     for (const char* node : {"node:broker-1", "node:broker-2"}) {
         SandboxPlayer player;
         for (const char* entity : {"button:other", node, "use:act:disk.corrupt"})
-            player.screen.press(entity);
-        player.screen.press(player.screen.menu("en").entries.at(0).entity);
+            player.controls.press(entity);
+        player.controls.press(player.controls.menu("en").entries.at(0).entity);
         player.wait(30);
-        const std::string text = player.screen.scenario_text();
+        const std::string text = player.controls.sandbox().scenario_text();
         ASSERT_TRUE(text.contains("disk.corrupt")) << text;
         const auto saved = sim::Recording::make(sim::scenario::load(text, "saved.yaml").value());
         Scores recorded = sim::RunScores(*saved).at(
-            sim::Playhead(saved).position_at(player.screen.sandbox().now()).event);
+            sim::Playhead(saved).position_at(player.controls.sandbox().now()).event);
         recorded[Score::acked] = player.acked();
-        EXPECT_EQ(recorded.counts, player.screen.sandbox().account().scores().counts) << text;
+        EXPECT_EQ(recorded.counts, player.controls.sandbox().account().scores().counts) << text;
     }
 }
 

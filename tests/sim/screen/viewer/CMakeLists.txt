@@ -3,7 +3,7 @@ brokerscope_test(sim/screen/viewer
             search_test.cpp
     DEPENDS sim/screen/viewer sim/screen/search sim/screen/document sim/lessons/play sim/screen/problems
             sim/search/generate
-            sim/screen/sandbox/model sim/screen/sandbox/screen sim/screen/playback sim/session sim/scenario
+            sim/screen/sandbox/model sim/screen/sandbox/controls sim/screen/playback sim/session sim/scenario
     LIBRARIES fmt::fmt)
 
 add_test(NAME viewer.whole_library

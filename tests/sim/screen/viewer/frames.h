@@ -23,11 +23,13 @@ inline double way_between(scene::Point a, scene::Point b) {
 /// Follows every sprite from frame to frame.
 class FrameWatcher {
 public:
-    /// The longest way of any corner since the last frame. What is new and not faint must be where
-    /// something was before, so that nothing can jump by taking another identity.
+    /// The longest way of any corner since the last frame, except for messages. What is new and not
+    /// faint must be where something was before, so that nothing can jump by taking another
+    /// identity.
     double longest_way(const scene::DrawList& frame) {
         double longest = 0;
         for (const scene::Sprite& now : frame.sprites) {
+            if (now.kind == scene::Sprite::Kind::message) continue;
             if (const auto known = before_.find(now.id); known != before_.end())
                 longest = std::max(longest, way_of(known->second, now.rect));
             else if (!before_.empty() && now.kind != scene::Sprite::Kind::frame &&
@@ -46,12 +48,35 @@ private:
     }
     double way_from_nearest(scene::Rect rect) const {
         double least = 1e9;
-        for (const auto& [id, old] : before_) least = std::min(least, way_of(old, rect));
+        for (const auto& [id, old] : before_)
+            least = std::min(least, way_between(old.centre(), rect.centre()));
         return least;
     }
 
     std::map<std::uint64_t, scene::Rect> before_;
 };
+
+/// The cards in flight that are not on a trail. `waiting` is the color of one that has arrived.
+inline std::vector<std::string> cards_off_their_trails(const scene::DrawList& frame,
+                                                       scene::Colour waiting) {
+    const auto passes = [](const scene::Item& line, scene::Point at) {
+        return line.kind == scene::Item::Kind::polyline && !line.points.empty() &&
+               way_between(line.points.back(), at) < 20;
+    };
+    std::vector<std::string> found;
+    for (std::size_t i = 1; i < frame.items.size(); ++i) {
+        const scene::Item& text = frame.items[i];
+        const scene::Point at = text.rect.centre();
+        const auto is_message = [&](const scene::Sprite& one) {
+            return one.kind == scene::Sprite::Kind::message && one.rect == text.rect;
+        };
+        if (text.text.starts_with('#') && frame.items[i - 1].fill.colour != waiting &&
+            std::ranges::any_of(frame.sprites, is_message) &&
+            std::ranges::none_of(frame.items, [&](const auto& line) { return passes(line, at); }))
+            found.push_back(text.text);
+    }
+    return found;
+}
 
 /// The cards, messages and nodes of a still that would jump, because they are no sprites.
 inline std::vector<std::string> things_without_identity(const scene::DrawList& still) {

@@ -1,6 +1,6 @@
 // Played frame by frame, nothing on the stage jumps, and nothing covers a name.
 
-#include "sim/screen/sandbox/screen/screen.h"
+#include "sim/screen/sandbox/controls/controls.h"
 #include "sim/screen/viewer/viewer.h"
 #include "tests/sim/screen/viewer/frames.h"
 #include "tests/sim/screen/viewer/runs.h"
@@ -61,12 +61,17 @@ TEST_P(LibraryMotion, nothing_jumps_and_nothing_covers_a_name) {
     watcher.longest_way(run.picture(true));
     run.playhead.play();
     int moves = 0;
+    std::vector<scene::Sprite> before;
     for (int frame = 0; run.playhead.is_moving(); ++frame) {
         ASSERT_LT(frame, 65 * 60) << "it never comes to rest";
         run.playhead.advance(frame_seconds);
-        const double way = watcher.longest_way(run.picture(true));
+        const DrawList shown = run.picture(true);
+        const double way = watcher.longest_way(shown);
+        if (run.playhead.playing()) {
+            ASSERT_THAT(cards_off_their_trails(shown, scene::light_theme().panel), IsEmpty());
+        }
         ASSERT_LE(way, way_max) << "at " << run.playhead.time().ns;
-        moves += way > 0 ? 1 : 0;
+        moves += std::exchange(before, shown.sprites) != shown.sprites ? 1 : 0;
         if (frame % 12 != 0) continue;
         const DrawList still = run.picture(false);
         ASSERT_THAT(things_without_identity(still), IsEmpty());
@@ -127,29 +132,31 @@ TEST(Motion, a_seek_and_reduced_motion_show_the_still) {
 }
 
 struct PlayedSandbox {
-    PlayedSandbox() { screen.set_preferences({.follows_story = true}); }
-    DrawList still() const { return screen.draw(scene::light_theme(), "en", stage_size); }
+    static constexpr scene::Size size{stage_size.width, stage_size.height - 174};
+    PlayedSandbox() { controls.set_preferences({.follows_story = true}); }
+    DrawList still() const { return controls.picture({scene::light_theme(), "en", size}); }
     /// Calls `look` with each frame.
     void play(double seconds, const std::function<void(const DrawList&)>& look = {}) {
-        const std::set<std::string> names = names_in(screen.sandbox().run().recording().scenario());
+        const std::set<std::string> names =
+            names_in(controls.sandbox().run().recording().scenario());
         for (int i = 0; i < seconds * 60; ++i) {
-            screen.advance(frame_seconds);
-            screen.take_inquiry("en");  // until a host does, the screen asks for more frames
-            const DrawList frame = screen.frame(scene::light_theme(), "en", stage_size);
-            ASSERT_LE(watcher.longest_way(frame), way_max) << screen.sandbox().now().ns;
+            controls.advance(frame_seconds);
+            controls.take_inquiry("en");  // until a host does, the screen asks for more frames
+            const DrawList frame = controls.picture({scene::light_theme(), "en", size}, true);
+            ASSERT_LE(watcher.longest_way(frame), way_max) << controls.sandbox().now().ns;
             if (look) look(frame);
             if (i % 12 != 0) continue;
             ASSERT_THAT(things_without_identity(still()), IsEmpty());
-            ASSERT_THAT(coverings(still(), names), IsEmpty()) << screen.sandbox().now().ns;
+            ASSERT_THAT(coverings(still(), names), IsEmpty()) << controls.sandbox().now().ns;
         }
     }
     void use(const std::string& tool, const std::string& node) {
-        screen.press("button:" + tool);
+        controls.press("button:" + tool);
         play(0.5);
-        screen.press("node:" + node);
+        controls.press("node:" + node);
     }
 
-    sandbox::Screen screen;
+    sandbox::Controls controls;
     FrameWatcher watcher;
 };
 
@@ -166,9 +173,9 @@ TEST(SandboxMotion, nothing_jumps_through_faults_elections_and_rebalances) {
         sandbox.use(tool, node);
         sandbox.play(22);
     }
-    sandbox.screen.press("button:play");
+    sandbox.controls.press("button:play");
     sandbox.play(2);
-    EXPECT_FALSE(sandbox.screen.status().is_moving);
+    EXPECT_FALSE(sandbox.controls.status().is_moving);
 }
 
 std::vector<scene::Point> places_of(const DrawList& frame, const std::string& label,
@@ -181,28 +188,52 @@ std::vector<scene::Point> places_of(const DrawList& frame, const std::string& la
     return places;
 }
 
-TEST(SandboxMotion, every_card_of_a_record_comes_from_the_producer_in_one_trip) {
-    PlayedSandbox sandbox;
-    sandbox.play(0.1);
-    const scene::Rect producer = sandbox.still().find("node:producer-1")->bounds;
-    // While it waits in the consumer, its card is not seen. It comes out where it went in.
-    scene::Rect entrance = sandbox.still().find("node:consumer-1")->bounds;
-    entrance = {entrance.x - 30, entrance.y, 60, entrance.height};
-    const scene::Rect board{0, 70, stage_size.width, 380};
-    std::vector<scene::Point> before;
-    sandbox.play(30, [&](const DrawList& frame) {
-        const std::vector<scene::Point> now = places_of(frame, "#15", board);
-        for (const scene::Point place : now)
-            EXPECT_TRUE(producer.contains(place) || entrance.contains(place) ||
-                        std::ranges::any_of(
-                            before, [&](auto old) { return way_between(old, place) <= way_max; }))
-                << place.x << " " << place.y << " at " << sandbox.screen.sandbox().now().ns;
-        before.insert(before.end(), now.begin(), now.end());
-    });
-    for (const std::string node : {"broker-1", "broker-2", "consumer-1"})
-        EXPECT_TRUE(std::ranges::any_of(before, [&, still = sandbox.still()](scene::Point place) {
-            return still.find("node:" + node)->bounds.inset(8).contains(place);
-        })) << node;
+TEST(SandboxMotion, a_card_is_in_its_log_before_its_ack_leaves_and_is_never_out_of_sight) {
+    for (const bool is_real_time : {false, true}) {
+        PlayedSandbox sandbox;
+        sandbox.controls.set_preferences({.follows_story = !is_real_time});
+        sandbox.play(0.1);
+        const scene::Rect board{0, 70, stage_size.width, 380};
+        const scene::Rect producer = sandbox.still().find("node:producer-1")->bounds;
+        const scene::Rect consumer = sandbox.still().find("node:consumer-1")->bounds;
+        int acks = 0;
+        bool has_left = false;
+        sandbox.play(is_real_time ? 8 : 20, [&](const DrawList& frame) {
+            ASSERT_THAT(cards_off_their_trails(frame, scene::light_theme().panel), IsEmpty());
+            std::vector<scene::Point> cards = places_of(frame, "#15", board);
+            std::erase_if(cards, [&](scene::Point at) { return producer.contains(at); });
+            ASSERT_TRUE(!has_left || !cards.empty()) << sandbox.controls.sandbox().now().ns;
+            has_left |= !cards.empty();
+            if (!std::ranges::contains(frame.items, "ack #15", &scene::Item::text) || ++acks > 1)
+                return;
+            const auto resting = places_of(sandbox.still(), "#15", board);
+            EXPECT_TRUE(std::ranges::any_of(cards, [&](scene::Point at) {
+                return std::ranges::any_of(resting, [&](scene::Point rest) {
+                    return !consumer.contains(rest) && way_between(at, rest) <= 40;
+                });
+            }));
+        });
+        EXPECT_GT(acks, 0);
+    }
+}
+
+TEST(Motion, records_that_wait_behind_a_rejected_one_stay_in_sight) {
+    PlayedRun run(library_run("order-retry-inflight"));
+    const scene::Rect shop = run.picture(false).find("node:shop")->bounds;
+    const scene::Rect rest{shop.right(), 70, stage_size.width, stage_size.height};
+    std::set<std::string> on_their_way;
+    bool is_rejected = false;
+    for (run.playhead.play(); run.playhead.playing(); run.playhead.advance(frame_seconds)) {
+        const DrawList frame = run.picture(true);
+        is_rejected |= std::ranges::contains(frame.items, "#2 rejected", &scene::Item::text);
+        for (const std::string label : {"#3", "#4", "#5"})
+            if (!places_of(frame, label, rest).empty())
+                on_their_way.insert(label);
+            else
+                ASSERT_FALSE(on_their_way.contains(label)) << label << run.playhead.time().ns;
+    }
+    EXPECT_EQ(on_their_way.size(), 3U);
+    EXPECT_TRUE(is_rejected);
 }
 
 TEST(SandboxMotion, the_log_of_a_crashed_broker_stands_still) {

@@ -1,5 +1,7 @@
 // Whom and what a search hits, and what a pass says about that.
 
+#include "sim/search/fault_search/protocol_steps.h"
+#include "sim/search/sweep/step_words.h"
 #include "tests/inputs/command_folder.h"
 
 #include <nlohmann/json.hpp>
@@ -70,6 +72,13 @@ TEST_F(SearchCoverage, only_a_whole_exhaustive_search_rules_out_single_faults) {
     EXPECT_EQ(run("sweep one.yaml --exhaustive").exit, 2);
 }
 
+TEST(SearchTable, has_words_for_every_step) {
+    for (const std::string_view name : sim::protocol_step_names)
+        EXPECT_TRUE(std::ranges::any_of(sim::protocol_step_words, [&](const auto& row) {
+            return row.first == name;
+        })) << name;
+}
+
 TEST_F(SearchCoverage, storms_are_counted_in_text_json_and_html_and_add_up_from_shards) {
     const std::string sweep = "sweep narrow-windows.yaml --faults network --seeds 5001..5004";
     const Output whole = run(sweep + " --out whole.json --html whole.html");
@@ -86,6 +95,7 @@ TEST_F(SearchCoverage, storms_are_counted_in_text_json_and_html_and_add_up_from_
     EXPECT_EQ(read("merged.json"), read("whole.json"));
     EXPECT_EQ(read("merged.html"), read("whole.html"));
     EXPECT_THAT(read("whole.html"), HasSubstr(">Storms</th>"));
+    EXPECT_THAT(read("whole.html"), HasSubstr(": a Produce request is in flight</th>"));
 }
 
 TEST_F(SearchCoverage, a_shrunk_storm_has_a_few_faults_and_still_fails) {

@@ -1,4 +1,4 @@
-#include "sim/screen/sandbox/screen/controls.h"
+#include "sim/screen/sandbox/controls/commands.h"
 
 #include <algorithm>
 

@@ -2,8 +2,8 @@
 // What the sandbox calls things, and its short messages.
 
 #include "sim/language/speech.h"
+#include "sim/screen/sandbox/controls/view_state.h"
 #include "sim/screen/sandbox/model/sandbox.h"
-#include "sim/screen/sandbox/screen/view_state.h"
 
 #include <fmt/format.h>
 
@@ -35,6 +35,9 @@ private:
     const Sandbox& sandbox_;
     std::string_view language_;
 };
+
+/// Its settings, if they are short and read well in a sentence.
+std::string name_of(const TestedFix& fix, const Speech& say);
 
 /// `42 s`, `3:05`.
 std::string clock_text(core::Instant time);

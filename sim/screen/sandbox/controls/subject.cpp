@@ -1,10 +1,11 @@
-// Which record the callout is about, its answer, and the rerun with its fix. See screen.h.
+// Which record the callout is about, its answer, and the rerun with its fix. See controls.h.
 
 #include "sim/scenario/format/forms.h"
+#include "sim/screen/sandbox/controls/commands.h"
+#include "sim/screen/sandbox/controls/controls.h"
+#include "sim/screen/sandbox/controls/staging.h"
+#include "sim/screen/sandbox/controls/words.h"
 #include "sim/screen/sandbox/model/start_settings.h"
-#include "sim/screen/sandbox/screen/controls.h"
-#include "sim/screen/sandbox/screen/screen.h"
-#include "sim/screen/sandbox/screen/staging.h"
 
 #include <algorithm>
 #include <ranges>
@@ -20,9 +21,9 @@ constexpr core::Duration reading_time = core::seconds(15);
 
 }  // namespace
 
-const Harm* Screen::shown_harm() const { return sandbox::shown_harm(state_, sandbox_); }
+const Harm* Controls::shown_harm() const { return sandbox::shown_harm(state_, sandbox_); }
 
-ShownRecord Screen::about(const Harm& harm) const {
+ShownRecord Controls::about(const Harm& harm) const {
     return {.name = sandbox_.run().name_of(harm.record),
             .harm = harm.kind,
             .is_explained =
@@ -30,7 +31,7 @@ ShownRecord Screen::about(const Harm& harm) const {
 }
 
 /// A record that is processed twice may be in the log twice, which has the direct fix.
-ShownRecord Screen::about_cause_of(const Harm& harm) const {
+ShownRecord Controls::about_cause_of(const Harm& harm) const {
     for (const Harm& one : sandbox_.account().harms())
         if (harm.is_duplicate() && one.kind == Harm::Kind::written_twice &&
             one.record == harm.record)
@@ -39,7 +40,7 @@ ShownRecord Screen::about_cause_of(const Harm& harm) const {
 }
 
 /// New harm gets the callout, unless it only follows from the harm that has it.
-void Screen::notice_harm() {
+void Controls::notice_harm() {
     if (sandbox_.is_catching_up()) return;
     const auto harms = sandbox_.account().harms();
     const Harm* found = nullptr;
@@ -48,9 +49,7 @@ void Screen::notice_harm() {
         if (noticed_.emplace(sandbox_.run().name_of(harm.record), harm.kind).second &&
             found == nullptr)
             found = &harm;
-    if (found == nullptr || std::holds_alternative<Searching>(state_.subject) ||
-        state_.shows_whole_answer())
-        return;
+    if (found == nullptr || std::holds_alternative<Searching>(state_.subject)) return;
     if (const auto* trial = std::get_if<Retrial>(&state_.subject);
         trial != nullptr && sandbox_.now() < trial->until + reading_time)
         return;
@@ -63,13 +62,13 @@ void Screen::notice_harm() {
     if (state_.zoom != found->partition.index) state_.zoom.reset();
 }
 
-void Screen::forget_subject() {
+void Controls::forget_subject() {
     known_until_ = sandbox_.now();
     noticed_.clear();
     if (!std::holds_alternative<Searching>(state_.subject)) state_.subject = {};
 }
 
-void Screen::show(ShownRecord record) {
+void Controls::show(ShownRecord record) {
     turn_to(record);
     // The answer stays, since it took a while.
     if (const ShownRecord* shown = state_.shown_record();
@@ -77,7 +76,7 @@ void Screen::show(ShownRecord record) {
         state_.subject = std::move(record);
 }
 
-void Screen::turn_to(const ShownRecord& record) {
+void Controls::turn_to(const ShownRecord& record) {
     const LiveAccount::Record known = sandbox_.account().record(sandbox_.run().id_of(record.name));
     if (state_.zoom) state_.zoom = std::max(known.partition, 0);
     const std::vector<Topic>& topics = sandbox_.deployment().topics();
@@ -86,7 +85,7 @@ void Screen::turn_to(const ShownRecord& record) {
         state_.topic = static_cast<std::size_t>(topic - topics.begin());
 }
 
-void Screen::show_card(std::string_view name) {
+void Controls::show_card(std::string_view name) {
     const std::optional<scenario::RecordName> parsed = scenario::parse_record(name);
     if (!parsed) return;
     const RecordId record = sandbox_.run().id_of(*parsed);
@@ -96,7 +95,7 @@ void Screen::show_card(std::string_view name) {
 }
 
 /// Each press goes to the record before the one that is shown, starting with the latest.
-void Screen::show_score(Score score) {
+void Controls::show_score(Score score) {
     const LiveAccount& account = sandbox_.account();
     const Playthrough& run = sandbox_.run();
     std::vector<std::pair<RecordId, const Harm*>> counted;
@@ -122,7 +121,7 @@ void Screen::show_score(Score score) {
 }
 
 /// Also shows the partition's latest loss, or else its latest harm.
-void Screen::zoom_to(int partition) {
+void Controls::zoom_to(int partition) {
     state_.zoom = partition;
     const Topic& topic = sandbox_.deployment().topics()[shown_topic(sandbox_.deployment(), state_)];
     const auto is_here = [&](const Harm& one) {
@@ -130,7 +129,7 @@ void Screen::zoom_to(int partition) {
                sandbox_.run().view().names().text(one.partition.topic) == topic.name;
     };
     const Harm* shown = shown_harm();
-    if ((shown != nullptr && is_here(*shown)) || state_.shows_whole_answer()) return;
+    if (shown != nullptr && is_here(*shown)) return;
     if (focus()) state_.subject = {};
     const Harm* latest = nullptr;
     for (const Harm& harm : sandbox_.account().harms())
@@ -139,48 +138,31 @@ void Screen::zoom_to(int partition) {
     if (latest != nullptr) state_.subject = about(*latest);
 }
 
-bool Screen::press_answer(std::string_view id) {
+bool Controls::press_answer(std::string_view id) {
     if (const auto harms = sandbox_.account().harms(); id == "next-problem" && !harms.empty()) {
         show(about_cause_of(harms.front()));
         return true;
     }
     auto* shown = std::get_if<ShownRecord>(&state_.subject);
     if (shown == nullptr) return false;
-    constexpr std::string_view step = "step:";
-    if (id == "remedy") {
-        try_fix();
-    } else if (id == "explain") {
-        shown->is_explained = true;
-        shown->opened = shown->opened.value_or(sandbox_.now());
-        sandbox_.run().pause();
-    } else if (id.starts_with(step) && shown->answer) {
-        const std::int64_t index = scenario::parse_integer(id.substr(step.size())).value_or(-1);
-        if (index < 0 || index >= std::ssize(shown->answer->steps)) return false;
-        sandbox_.run().pause();
-        seek(shown->answer->steps[static_cast<std::size_t>(index)].time);
-    } else if (shown->opened && (id == "dismiss" || id == "cancel")) {
-        sandbox_.seek(std::max(*shown->opened, sandbox_.now()));
-        forget_subject();
-    } else {
-        return false;
-    }
-    return true;
+    if (id == "remedy") try_fix();
+    if (id == "find-fix") shown->is_explained = shown->is_asked = shown->harm.has_value();
+    return id == "remedy" || id == "find-fix";
 }
 
-void Screen::try_fix() {
+void Controls::try_fix() {
     const ShownRecord* shown = state_.shown_record();
     if (shown == nullptr || !shown->harm || !shown->answer || !shown->answer->fix) return;
     const Diagnosis& answer = *shown->answer;
     auto fixed = with_settings(sandbox_.script(), answer.fix->settings, shown->language);
     if (!fixed) return;
-    // The cursor may be on an earlier step, where neither the harm nor its fault has happened yet.
-    const core::Instant asked = std::max(shown->opened.value_or(core::Instant{}), sandbox_.now());
+    const core::Instant asked = sandbox_.now();
     const core::Instant last = answer.steps.empty() ? asked : answer.steps.back().time;
     // An earlier step, such as a new partition, is not worth the wait.
     core::Instant first = last;
     for (const PlainAnswer::Step& step : answer.steps)
         if (last - step.time <= reading_time) first = std::min(first, step.time);
-    const Retrial trial{answer.fix->name, score_of(*shown->harm),
+    const Retrial trial{name_of(*answer.fix, Speech(shown->language)), score_of(*shown->harm),
                         std::max(asked, last + core::seconds(5))};
     baseline_ = sandbox_.shared_run();
     sandbox_.replace(*std::move(fixed), std::max(first - lead_in, core::Instant{}),
@@ -190,7 +172,7 @@ void Screen::try_fix() {
     sandbox_.run().play();
 }
 
-void Screen::follow_baseline() {
+void Controls::follow_baseline() {
     constexpr std::uint64_t events_per_frame = 20'000;
     auto* trial = std::get_if<Retrial>(&state_.subject);
     if (trial == nullptr) return baseline_.reset();

@@ -1,15 +1,14 @@
 #pragma once
-// The sandbox's controls and its callout around the viewer, without any toolkit: a draw list, and
-// what a press on each of its entities does. A host paints the list, passes on presses and time,
-// and serves a few requests.
+// What a user does in the sandbox, and what it says, without any toolkit. It draws nothing: the
+// viewer has its stage and its transport bar, and the rest are pages. A host shows those four,
+// passes on presses and time, and serves a few requests.
 
-#include "sim/picture/scene/drawing/draw_list.h"
-#include "sim/picture/scene/drawing/theme.h"
 #include "sim/screen/document/settings_page.h"
 #include "sim/screen/playback/marks.h"
+#include "sim/screen/playback/time_axis.h"
+#include "sim/screen/sandbox/controls/view_state.h"
 #include "sim/screen/sandbox/model/break_it.h"
 #include "sim/screen/sandbox/model/sandbox.h"
-#include "sim/screen/sandbox/screen/view_state.h"
 #include "sim/screen/viewer/viewer.h"
 
 #include <cstdint>
@@ -21,38 +20,36 @@
 
 namespace brokerscope::sim::sandbox {
 
-struct Pad;
-
-class Screen {
+class Controls {
 public:
-    explicit Screen(Script script = {});
+    explicit Controls(Script script = {});
 
     const Sandbox& sandbox() const { return sandbox_; }
     const ViewState& state() const { return state_; }
 
-    scene::DrawList draw(const scene::Theme& theme, std::string_view language, scene::Size size,
-                         bool is_animated = false) const;
-    /// The same for a phone: everything in one column, as tall as it needs to be.
-    scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language, double width,
-                                 bool is_animated = false) const;
-    /// One of those two, with everything that is on its way where it is now. `theme` must outlive
-    /// the screen.
-    scene::DrawList frame(const scene::Theme& theme, std::string_view language, scene::Size size,
-                          bool is_upright = false);
+    /// Without a height, it is one column for a phone, as tall as it needs to be. With
+    /// `is_animated`, everything that is on its way is where it is now. The theme outlives this.
+    scene::DrawList picture(const scene::Look& look, bool is_animated = false) const;
+    stage::Transport transport(std::string_view language) const;
+    /// What there is to say about the latest `picture`.
+    ui::Block callout(std::string_view language) const;
+    ui::Block page(std::string_view language) const;
+    /// Why the latest press did nothing, as the stage says it; empty if it did something.
+    std::string refusal(std::string_view language) const;
+
     void come_to_rest() { sandbox_.run().come_to_rest(); }
     /// `seconds` of real time have passed. False if the picture is still the same.
     bool advance(double seconds);
-    /// `entity` is an ID in the draw list, or one of the controls that only keys have:
-    /// `button:redo`, `button:slower`, `button:faster`, `button:start`, `button:live`,
-    /// `button:real-time`, `button:cancel`. `across` is where in the entity, from 0 to 1.
+    /// `entity` is an ID in a picture, the value of a page's action, or a control that only keys
+    /// have: `button:redo`, `button:slower`, `button:faster`, `button:start`, `button:live`,
+    /// `button:real-time`, `button:cancel`. `across` is where in the entity, from 0 to 1. The
+    /// end of a fault is held at that point of the axis, until `button:drop` or `button:cancel`.
     Request press(std::string_view entity, double across = 0.5);
     void seek(core::Instant time);
     Status status() const;
     Menu menu(std::string_view language) const;
-    /// An ordinary scenario with everything that the user has done.
-    std::string scenario_text() const;
-    /// The same as a file that reopens as this sandbox.
-    std::string saved_text() const;
+    /// See `Sandbox::take_replaced`. Call it after every press, search and `open`.
+    std::optional<SavedSandbox> take_replaced() { return sandbox_.take_replaced(); }
     std::optional<Focus> focus() const;
     /// What the host should work on now, in place of any earlier inquiry. Call it after every
     /// press and frame, and pass what `answer_to` returns to `show_answer`.
@@ -80,14 +77,13 @@ private:
     static constexpr core::Duration lead_in = core::seconds(3);
 
     scene::TimelineState timeline(std::string_view language) const;
-    stage::Transport transport(const Pad& pad) const;
-    double draw_stage(Pad& pad, double top, double height, bool is_animated) const;
     std::optional<Tool> tool() const { return viewer_.staging().tool; }
     Request press_node(const std::string& node);
     Request press_menu(std::string_view entry, ShownNode& shown);
     Request press_button(std::string_view id);
     void move_in_time(std::string_view id);
     void perform(const Command& command);
+    void drop_fault_end();
     /// These two return false if `id` is no such control.
     bool press_answer(std::string_view id);
     bool change_view(std::string_view id);
@@ -110,9 +106,11 @@ private:
     Sandbox sandbox_;
     ViewState state_;
     mutable Viewer viewer_;
+    mutable TimeAxis axis_;
     mutable std::optional<RunMarks> marks_;  // of that recording, in that language
     mutable std::weak_ptr<const Recording> marked_;
     mutable std::string marked_language_;
+    mutable bool has_bars_ = false;  // the stage had no room for records
     ui::SettingsState settings_;
     /// During a retrial, the run without the fix. It keeps pace, so that the comparison is fair.
     std::shared_ptr<Playthrough> baseline_;

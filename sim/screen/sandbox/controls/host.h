@@ -1,8 +1,6 @@
 #pragma once
-// What the sandbox's screen and the front end that hosts it tell each other.
+// What the sandbox's controls and the front end that hosts them tell each other.
 
-#include "sim/picture/scene/drawing/draw_list.h"
-#include "sim/picture/scene/drawing/theme.h"
 #include "sim/screen/sandbox/model/inquiry.h"
 
 #include <optional>
@@ -12,11 +10,11 @@ namespace brokerscope::sim::sandbox {
 /// What only the host can do.
 enum class Request : std::uint8_t {
     none,
-    save,           ///< `saved_text()`, as a file
+    save,           ///< the `saved_text`, as a file
     ask_for_key,    ///< then `set_key`
     search,         ///< `break_it`, with `show_search` and `end_search`
     stop_work,      ///< on a search or an explanation
-    list_problems,  ///< open the run as a document, on the problem of the `focus()`
+    explain,        ///< open the run as a document, on the record of the `focus()`
     ask_for_value,  ///< then `set_value`
     learn,          ///< open the next lesson of the course
     choose,         ///< show the `menu()`, and press the entity of the chosen entry
@@ -25,7 +23,6 @@ enum class Request : std::uint8_t {
 /// What the host's own controls decide.
 struct Preferences {
     bool reduces_motion = false;
-    bool is_presenting = false;
     bool is_slide = false;  ///< only the stage and the transport bar
     /// The clock slows down for records and for harm, unless the user has chosen real time.
     bool follows_story = false;
@@ -44,7 +41,8 @@ struct Status {
     core::Instant now;
     bool is_moving = false;  ///< the next frame will differ, even without a press
     bool is_aiming = false;
-    bool can_cancel = false;  ///< `button:cancel` would do something
+    bool waits_on_stage = false;  ///< the next press is there: on a target, or on a layer
+    bool can_cancel = false;      ///< `button:cancel` would do something
     bool can_undo = false;
     bool can_redo = false;
 };

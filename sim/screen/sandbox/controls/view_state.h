@@ -1,11 +1,11 @@
 #pragma once
-// What the sandbox's screen remembers apart from the cluster: what is chosen, and what it has to
-// say.
+// What the sandbox's controls remember apart from the cluster: what is chosen, and what they have
+// to say.
 
 #include "sim/picture/stage/tools.h"
+#include "sim/screen/sandbox/controls/host.h"
 #include "sim/screen/sandbox/model/deployment.h"
 #include "sim/screen/sandbox/model/playthrough.h"
-#include "sim/screen/sandbox/screen/hosted_screen.h"
 
 #include <cstdint>
 #include <optional>
@@ -19,13 +19,12 @@ using stage::Tool;
 struct ShownRecord {
     scenario::RecordName name;
     std::optional<Harm::Kind> harm = {};
-    /// The answer is wanted: the user has asked for it, or it costs only a moment.
+    /// Its cause and its fix are wanted: the user has asked, or they cost only a moment.
     bool is_explained = false;
+    bool is_asked = false;
     std::string language = {};  ///< in which the host was asked; empty: it has not been yet
     std::optional<Diagnosis> answer = {};
     bool can_try_fix = false;  ///< the sandbox can have the answer's fix
-    /// The whole answer is open. Its steps move the cursor, which returns to this moment.
-    std::optional<core::Instant> opened = {};
 
     bool is_about_same(const ShownRecord& other) const {
         return name == other.name && harm == other.harm;
@@ -73,7 +72,6 @@ struct ViewState {
 
     /// Null: the callout is about something else.
     const ShownRecord* shown_record() const { return std::get_if<ShownRecord>(&subject); }
-    bool shows_whole_answer() const { return shown_record() != nullptr && shown_record()->opened; }
     /// The host is searching or explaining.
     bool is_waiting() const {
         const ShownRecord* shown = shown_record();

@@ -1,7 +1,7 @@
 #pragma once
-// The controls that change the cluster, by the IDs that they have in the picture.
+// The controls that change the cluster, by their IDs.
 
-#include "sim/screen/sandbox/screen/view_state.h"
+#include "sim/screen/sandbox/controls/view_state.h"
 
 #include <array>
 #include <optional>

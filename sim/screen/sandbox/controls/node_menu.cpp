@@ -1,10 +1,10 @@
 // The menu of a node: the sandbox's tools, and every other action that a document has. See
-// screen.h.
+// controls.h.
 
 #include "sim/scenario/write/writer.h"
 #include "sim/screen/actions/acts.h"
-#include "sim/screen/sandbox/screen/controls.h"
-#include "sim/screen/sandbox/screen/screen.h"
+#include "sim/screen/sandbox/controls/commands.h"
+#include "sim/screen/sandbox/controls/controls.h"
 
 #include <fmt/format.h>
 
@@ -70,7 +70,7 @@ std::vector<Menu::Entry> parts_of(const std::string& node, const Deployment& dep
 
 }  // namespace
 
-Menu Screen::menu(std::string_view language) const {
+Menu Controls::menu(std::string_view language) const {
     const auto* shown = std::get_if<ShownNode>(&state_.subject);
     if (shown == nullptr) return {};
     Menu offered{shown->node};
@@ -95,7 +95,7 @@ Menu Screen::menu(std::string_view language) const {
     return offered;
 }
 
-Request Screen::press_menu(std::string_view entry, ShownNode& shown) {
+Request Controls::press_menu(std::string_view entry, ShownNode& shown) {
     if (const auto one = stage::tool_named(entry)) {
         if (shown.resumes) sandbox_.run().play();
         perform(command_of(*one, shown.node));

@@ -1,6 +1,6 @@
-#include "sim/screen/sandbox/screen/screen.h"
+#include "sim/screen/sandbox/controls/controls.h"
 
-#include "sim/screen/sandbox/screen/controls.h"
+#include "sim/screen/sandbox/controls/commands.h"
 
 #include <algorithm>
 #include <charconv>
@@ -20,15 +20,15 @@ std::size_t number_in(std::string_view id) {
 
 }  // namespace
 
-Screen::Screen(Script script) : sandbox_(std::move(script)), known_until_(sandbox_.now()) {}
+Controls::Controls(Script script) : sandbox_(std::move(script)), known_until_(sandbox_.now()) {}
 
-void Screen::set_preferences(Preferences preferences) {
+void Controls::set_preferences(Preferences preferences) {
     if (preferences.reduces_motion != state_.preferences.reduces_motion)
         sandbox_.run().set_reduced_motion(preferences.reduces_motion);
     state_.preferences = preferences;
 }
 
-bool Screen::advance(double seconds) {
+bool Controls::advance(double seconds) {
     Playthrough& run = sandbox_.run();
     const bool was_moving = run.is_moving() || sandbox_.is_catching_up();
     if (run.playing()) notice_age_ += seconds;
@@ -40,15 +40,14 @@ bool Screen::advance(double seconds) {
     return was_moving;
 }
 
-void Screen::seek(core::Instant time) {
+void Controls::seek(core::Instant time) {
     const bool goes_back = time < sandbox_.now();
     sandbox_.seek(time);
-    // An answer holds for every moment of its run.
-    if (goes_back && !state_.shows_whole_answer()) forget_subject();
+    if (goes_back) forget_subject();
     notice_harm();
 }
 
-void Screen::perform(const Command& command) {
+void Controls::perform(const Command& command) {
     const Deployment& deployment = sandbox_.deployment();
     const std::size_t topics = deployment.topics().size();
     const std::size_t groups = deployment.topics()[shown_topic(deployment, state_)].groups.size();
@@ -60,7 +59,7 @@ void Screen::perform(const Command& command) {
     state_.notice = command;
     viewer_.put_down_tool();
     if (std::holds_alternative<Retrial>(state_.subject) ||
-        std::holds_alternative<ShownNode>(state_.subject) || state_.shows_whole_answer())
+        std::holds_alternative<ShownNode>(state_.subject))
         state_.subject = {};
     // A change to the cluster may be outside the zoomed partition.
     if (std::holds_alternative<Resize>(command)) state_.zoom.reset();
@@ -74,7 +73,19 @@ void Screen::perform(const Command& command) {
     if (resize->of == Resize::Of::groups) state_.group = groups;
 }
 
-bool Screen::change_view(std::string_view id) {
+void Controls::drop_fault_end() {
+    const scene::TimelineState shown = timeline(marked_language_);
+    const std::optional<MovedEnd> moved = axis_.drop(shown);
+    if (!moved) return;
+    const core::Instant start =
+        std::ranges::find(shown.marks, moved->faults, &scene::TimelineMark::faults)->time;
+    if (const auto refused = sandbox_.move_end(start, start + moved->length))
+        state_.notice = *refused;
+    else
+        forget_subject();
+}
+
+bool Controls::change_view(std::string_view id) {
     if (id == "more") {
         state_.shows_all_controls = !state_.shows_all_controls;
     } else if (id.starts_with("watermarks:")) {
@@ -97,7 +108,7 @@ bool Screen::change_view(std::string_view id) {
     return true;
 }
 
-void Screen::move_in_time(std::string_view id) {
+void Controls::move_in_time(std::string_view id) {
     constexpr core::Duration step = core::milliseconds(100);
     Playthrough& run = sandbox_.run();
     if (id == "play") {
@@ -116,8 +127,11 @@ void Screen::move_in_time(std::string_view id) {
         state_.is_real_time = !state_.is_real_time;
         run.set_real_time(state_.is_real_time);
     } else if (id == "undo") {
+        const bool undoes_fix = std::holds_alternative<Retrial>(state_.subject);
         sandbox_.undo();
         forget_subject();
+        // The harm is back, and so is its callout.
+        if (undoes_fix) known_until_ = {};
     } else if (id == "redo") {
         sandbox_.redo();
         forget_subject();
@@ -133,7 +147,7 @@ void Screen::move_in_time(std::string_view id) {
     }
 }
 
-Request Screen::press_button(std::string_view id) {
+Request Controls::press_button(std::string_view id) {
     if (id == "save") return Request::save;
     if (id == "next-lesson") return Request::learn;
     if (id == "key") return Request::ask_for_key;
@@ -143,7 +157,10 @@ Request Screen::press_button(std::string_view id) {
         viewer_.press_control(sandbox_.run(), "button:other");
         return press_node(std::string(shown->node));
     }
-    if (id == "trace") return focus() ? Request::list_problems : Request::none;
+    if (id == "explain" && focus()) {
+        sandbox_.run().pause();
+        return Request::explain;
+    }
     const bool is_searching = std::holds_alternative<Searching>(state_.subject);
     if (id == "break") {
         state_.subject = Searching{};
@@ -160,7 +177,7 @@ Request Screen::press_button(std::string_view id) {
     return Request::none;
 }
 
-Request Screen::press_node(const std::string& node) {
+Request Controls::press_node(const std::string& node) {
     if (const Tool aimed = tool().value_or(Tool::other); aimed != Tool::other) {
         perform(command_of(aimed, node));
         return Request::none;
@@ -173,13 +190,16 @@ Request Screen::press_node(const std::string& node) {
     return has_menu ? Request::choose : Request::none;
 }
 
-Request Screen::press(std::string_view entity, double across) {
+Request Controls::press(std::string_view entity, double across) {
     sandbox_.run().let_account_lag(false);
     const bool was_waiting = state_.is_waiting();
     const std::string_view rest = entity.substr(entity.find(':') + 1);
     state_.notice = {};
     notice_age_ = 0;
     Request request = Request::none;
+    if (axis_.drag(entity, across)) return request;
+    if (entity == "button:drop") drop_fault_end();
+    axis_.cancel_drag();
     // The zoom follows the topic, which can be replaced, so the viewer does not keep it.
     if (entity != "button:zoom-out" && viewer_.press_control(sandbox_.run(), entity))
         return request;
@@ -206,7 +226,7 @@ Request Screen::press(std::string_view entity, double across) {
     return was_waiting && !state_.is_waiting() ? Request::stop_work : request;
 }
 
-void Screen::open(Script script, core::Instant now, core::Instant live) {
+void Controls::open(Script script, core::Instant now, core::Instant live) {
     sandbox_.open(std::move(script), now, live);
     sandbox_.run().pause();
     state_.subject = {};
@@ -217,15 +237,19 @@ void Screen::open(Script script, core::Instant now, core::Instant live) {
     notice_harm();
 }
 
-void Screen::show_search(std::uint64_t done) {
+void Controls::show_search(std::uint64_t done) {
     if (std::holds_alternative<Searching>(state_.subject)) state_.subject = Searching{done};
 }
 
-void Screen::end_search(BreakResult result) {
+void Controls::end_search(BreakResult result) {
     state_.subject = Searched{result.runs, result.found.has_value()};
     if (!result.found) return;
     const core::Instant start = std::max(result.found->first_fault - lead_in, core::Instant{});
-    sandbox_.replace(std::move(result.found->script), start, start);
+    // It has the user's settings, so only their actions would be lost.
+    if (sandbox_.script().steps.empty())
+        sandbox_.replace(std::move(result.found->script), start, start);
+    else
+        sandbox_.open(std::move(result.found->script), start, start);
     known_until_ = start;
     noticed_.clear();
     sandbox_.run().play();

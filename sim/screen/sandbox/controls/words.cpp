@@ -1,4 +1,4 @@
-#include "sim/screen/sandbox/screen/words.h"
+#include "sim/screen/sandbox/controls/words.h"
 
 #include <algorithm>
 
@@ -9,6 +9,13 @@ std::string clock_text(core::Instant time) {
     if (seconds < 120) return fmt::format("{} s", seconds);
     if (seconds < 3600) return fmt::format("{}:{:02}", seconds / 60, seconds % 60);
     return fmt::format("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
+}
+
+std::string name_of(const TestedFix& fix, const Speech& say) {
+    constexpr std::size_t length_max = 48;
+    return fix.name.size() <= length_max && fix.name.find_first_of("{[") == std::string::npos
+               ? fix.name
+               : say("the fix");
 }
 
 std::string Words::refusal(Refusal refusal) const {
@@ -33,6 +40,8 @@ std::string Words::refusal(Refusal refusal) const {
         case Refusal::script_is_full:
             return say("This run has reached its limit. Save it, then reset the sandbox.");
         case Refusal::not_possible_now: return say("This action is not possible now.");
+        case Refusal::still_lasts:
+            return say("This fault still lasts. Drag its end to the left, or use Restart.");
         case Refusal::does_not_fit: return say("This does not fit an earlier fault or setting.");
         case Refusal::catching_up: return say("The run is still being replayed.");
     }
@@ -71,7 +80,7 @@ std::string Words::effect(const Command& command, const Settings& before) const 
         return say("This lasts until you use Restart on {}.", inject->node);
     const auto* strike = std::get_if<Strike>(&command);
     if (strike == nullptr) return {};
-    if (strike->fault != Fault::drop_request && strike->fault != Fault::drop_response)
+    if (!is_drop(strike->fault))
         return say("This lasts until you use Restart on {}.", strike->node);
     const std::string api =
         strike->node.starts_with("consumer")

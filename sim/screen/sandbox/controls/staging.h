@@ -2,8 +2,8 @@
 // What the viewer shows of a sandbox: one topic with the clients that are deployed now.
 
 #include "sim/picture/stage/options.h"
+#include "sim/screen/sandbox/controls/view_state.h"
 #include "sim/screen/sandbox/model/sandbox.h"
-#include "sim/screen/sandbox/screen/view_state.h"
 
 namespace brokerscope::sim::sandbox {
 

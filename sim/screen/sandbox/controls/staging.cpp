@@ -1,8 +1,8 @@
-#include "sim/screen/sandbox/screen/staging.h"
+#include "sim/screen/sandbox/controls/staging.h"
 
 #include "sim/picture/stage/source.h"
-#include "sim/screen/sandbox/screen/controls.h"
-#include "sim/screen/sandbox/screen/words.h"
+#include "sim/screen/sandbox/controls/commands.h"
+#include "sim/screen/sandbox/controls/words.h"
 
 #include <algorithm>
 
@@ -105,8 +105,7 @@ stage::Options staged(stage::Options options, const Sandbox& sandbox, const View
                      .between_brokers = replication_latency,
                      .reduces_motion = state.preferences.reduces_motion,
                      .hint = words.hint(state, options.tool),
-                     .is_hint_urgent = std::holds_alternative<Refusal>(state.notice),
-                     .room_above = sandbox.deployment().topics().size() > 1 ? 36.0 : 0};
+                     .is_hint_urgent = std::holds_alternative<Refusal>(state.notice)};
     std::vector<std::string> nodes = live.cast.brokers;
     nodes.append_range(live.cast.controllers);
     for (const auto& producer : live.cast.producers) nodes.push_back(producer.node);

@@ -1,6 +1,6 @@
 // What the sandbox says about the state of the cluster. See words.h.
 
-#include "sim/screen/sandbox/screen/words.h"
+#include "sim/screen/sandbox/controls/words.h"
 
 #include <fmt/ranges.h>
 
