@@ -146,7 +146,7 @@ endfunction()
 # brokerscope_test(core/log SOURCES log_test.cpp DEPENDS core/log [LABEL unit] [LIBRARIES ...])
 #
 # One GoogleTest program a folder of tests; each TEST is a test of CTest with the label (default unit),
-# or with `exhaustive` if tests/slow_tests.txt lists it.
+# or with `slow` or `exhaustive` if tests/slow_tests.txt lists it.
 function(brokerscope_test folder)
     cmake_parse_arguments(ARG "" "LABEL" "SOURCES;DEPENDS;LIBRARIES" ${ARGN})
     string(REPLACE "/" "_" target test_${folder})
@@ -178,8 +178,13 @@ function(brokerscope_test folder)
     endif()
     gtest_discover_tests(${target} TEST_FILTER -${exhaustive_tests} DISCOVERY_TIMEOUT 60
                          PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 600)
+    # Those that draw every scenario or lesson take longest, and no verdict depends on them.
+    set(slow_label slow)
+    if(folder MATCHES "^(gui|sim/picture|sim/screen)/")
+        set(slow_label exhaustive)
+    endif()
     gtest_discover_tests(${target} TEST_FILTER ${exhaustive_tests} DISCOVERY_TIMEOUT 60
-                         PROPERTIES LABELS exhaustive TIMEOUT 600)
+                         PROPERTIES LABELS ${slow_label} TIMEOUT 600)
 endfunction()
 
 precompile(product OPTIONS ${cold_options})

@@ -7,10 +7,12 @@ function(crash_test name labels tests)
         LABELS "${labels}" TIMEOUT 900 FIXTURES_REQUIRED clients
         ENVIRONMENT BROKERSCOPE_EXECUTABLE=$<TARGET_FILE:brokerscope>)
 endfunction()
-foreach(part results problems processes files exercises passes hooks shapes inputs storms causes secrets)
+foreach(part results problems processes files passes hooks shapes inputs causes secrets)
     crash_test(${part} "compat;waits" ${part}_test.py)
 endforeach()
-crash_test(examples.python "compat;waits" examples_test.py::test_python_outbox)
+crash_test(exercises exhaustive exercises_test.py)
+crash_test(storms exhaustive storms_test.py)
+crash_test(examples.python exhaustive examples_test.py::test_python_outbox)
 crash_test(examples.node sweep examples_test.py::test_node_redis)
 crash_test(examples.spring sweep examples_test.py::test_spring_postgres)
 crash_test(libraries sweep libraries_test.py)
@@ -24,6 +26,8 @@ foreach(mode correct transactional commits-first not-idempotent ignores-send-err
     set_tests_properties(crash_test.services.${mode} PROPERTIES
                          LABELS "compat;waits" TIMEOUT 900 FIXTURES_REQUIRED clients)
 endforeach()
+# A program without a defect uses up the whole budget.
+set_tests_properties(crash_test.services.correct crash_test.services.transactional PROPERTIES LABELS exhaustive)
 
 foreach(language python node java spring go)
     add_test(NAME crash_test.services.${language} COMMAND ${services} ${language})

@@ -75,7 +75,7 @@ add_test(NAME scenario.hashes.release
     COMMAND ${compare} $<TARGET_FILE:hash_probe> --seeds 1..3 --twice --expect)
 set_tests_properties(scenario.hashes.release PROPERTIES LABELS scenario TIMEOUT 900)
 
-# In CI, the web engine is the second compiler (web.hashes). `ctest -L cross` builds and compares these too.
+# In CI, the web engine is the second compiler for a few scenarios (web.hashes). `ctest -L cross` builds and compares these too.
 # clang_O0 has the mutants compiled in and none chosen, which must change nothing.
 set(cross gcc_O0 clang_O0 clang_O2)
 block()
