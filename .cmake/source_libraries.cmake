@@ -66,7 +66,7 @@ block()
 endblock()
 
 # Header-only libraries come from the system, without the system's other headers.
-foreach(library boost nlohmann CLI)
+foreach(library boost nlohmann CLI toml++)
     file(CREATE_LINK /usr/include/${library} ${headers}/${library} SYMBOLIC)
 endforeach()
 include_directories(SYSTEM ${headers})

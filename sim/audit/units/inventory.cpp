@@ -53,7 +53,9 @@ public:
                ecosystem_of_manifest(manifest.name).value_or(Ecosystem::other));
         if (std::string version = spring_boot_version(manifest); !version.empty())
             boot_versions_[application.home] = std::move(version);
-        for (const Dependency& one : dependencies_in(manifest)) {
+        const auto dependencies = dependencies_in(manifest);
+        if (!dependencies) return reject(manifest, dependencies.error());
+        for (const Dependency& one : *dependencies) {
             const std::string suffix = one.version.empty() ? "" : " " + one.version;
             const Origin origin{manifest.path, one.line};
             bool is_known = false;
@@ -72,6 +74,13 @@ public:
             if (!is_known && may_be_client(one))
                 application.uses.push_back({nullptr, one.name + suffix, "", origin});
         }
+    }
+
+    /// A template of another project is no reason to doubt this one.
+    void reject(const Document& manifest, const SyntaxError& error) {
+        if (!lowercase(manifest.text).contains("kafka")) return;
+        project_.reject({.line = error.line, .file = manifest.path}, manifest.name,
+                        translations("its dependencies cannot be read: {}", error.message));
     }
 
     void add_code() {

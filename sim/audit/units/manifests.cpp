@@ -13,11 +13,6 @@ constexpr std::size_t nowhere = std::string_view::npos;
 
 std::string_view extension_of(std::string_view name) { return name.substr(name.rfind('.') + 1); }
 
-bool is_for_tests(std::string_view name) {
-    const std::string words = "." + dotted_words(name) + ".";
-    return contains_any(words, {".test.", ".tests.", ".testing.", ".dev.", ".docs.", ".lint."});
-}
-
 /// The text between `open` and the next `close`; empty if there is none.
 std::string_view between(std::string_view text, std::string_view open, std::string_view close) {
     const std::size_t start = text.find(open);
@@ -31,14 +26,6 @@ void blank_out(std::string& text, std::string_view open, std::string_view close)
     for (std::size_t at = 0; (at = text.find(open, at)) != nowhere;)
         for (const std::size_t end = std::min(text.find(close, at), text.size()); at < end; ++at)
             if (text[at] != '\n') text[at] = ' ';
-}
-
-/// A range such as `>=2.0` says nothing about the version in use.
-std::string pinned(std::string_view constraint) {
-    const std::size_t start = constraint.find_first_of("0123456789");
-    if (start == nowhere || constraint.substr(0, start).find_first_of("<>$!") != nowhere) return {};
-    constraint.remove_prefix(start);
-    return std::string(constraint.substr(0, constraint.find_first_not_of("0123456789.")));
 }
 
 /// Calls `use` with each element that starts with `open`, and its line.
@@ -106,30 +93,11 @@ void add_go(std::string_view line, std::int32_t number, Dependencies& all) {
         all.push_back({std::string(words[0]), pinned(words[1]), number});
 }
 
-/// `name[extra]==1.0`, or TOML's `name = "1.0"`.
-void add_requirement(std::string_view text, std::int32_t number, Dependencies& all) {
-    const std::size_t end = std::min(text.find_first_of(" \t=<>~![;@."), text.size());
-    std::string name = lowercase(text.substr(0, end));
-    std::ranges::replace(name, '_', '-');
-    text.remove_prefix(end);
-    if (text.starts_with('[')) text.remove_prefix(std::min(text.find(']'), text.size()));
-    if (!name.empty()) all.push_back({std::move(name), pinned(text), number});
-}
-
-/// Cargo.toml, Pipfile, pyproject.toml, setup.py and setup.cfg have tables or lists.
-class TableReader {
+/// The list `install_requires` of setup.py or setup.cfg.
+class SetupReader {
 public:
     void add(std::string_view line, std::int32_t number, Dependencies& all) {
-        if (line.starts_with('[') && line.ends_with(']') && !line.contains('"')) {
-            is_list_ = false;
-            is_table_ = contains_any(line, {"dependencies]", "[packages]"}) &&
-                        !contains_any(line, {"optional", "build", "workspace"}) &&
-                        !is_for_tests(line);
-            if (line.starts_with("[dependencies."))
-                all.push_back({std::string(between(line, ".", "]")), "", number});
-            return;
-        }
-        if (is_table_) return add_requirement(line, number, all);
+        if (line.starts_with('[') && line.ends_with(']') && !line.contains('"')) is_list_ = false;
         const bool opens = line.starts_with("dependencies") || line.contains("install_requires");
         is_list_ = is_list_ || opens;
         if (!is_list_) return;
@@ -144,11 +112,36 @@ public:
     }
 
 private:
-    bool is_table_ = false;
     bool is_list_ = false;
 };
 
 }  // namespace
+
+bool is_for_tests(std::string_view name) {
+    const std::string words = "." + dotted_words(name) + ".";
+    return contains_any(words, {".test.", ".tests.", ".testing.", ".dev.", ".docs.", ".lint."});
+}
+
+std::string pinned(std::string_view constraint) {
+    const std::size_t start = constraint.find_first_of("0123456789");
+    if (start == nowhere || constraint.substr(0, start).find_first_of("<>$!") != nowhere) return {};
+    constraint.remove_prefix(start);
+    return std::string(constraint.substr(0, constraint.find_first_not_of("0123456789.")));
+}
+
+std::string package_name(std::string_view written) {
+    std::string name = lowercase(written);
+    std::ranges::replace(name, '_', '-');
+    return name;
+}
+
+void add_requirement(std::string_view text, std::int32_t line, Dependencies& all) {
+    const std::size_t end = std::min(text.find_first_of(" \t=<>~![;@.("), text.size());
+    std::string name = package_name(text.substr(0, end));
+    text.remove_prefix(end);
+    if (text.starts_with('[')) text.remove_prefix(std::min(text.find(']'), text.size()));
+    if (!name.empty()) all.push_back({std::move(name), pinned(text), line});
+}
 
 std::optional<Ecosystem> ecosystem_of_manifest(std::string_view name) {
     if (is_one_of(name, {"pom.xml", "build.gradle", "build.gradle.kts"})) return Ecosystem::jvm;
@@ -173,14 +166,15 @@ Ecosystem ecosystem_of_code(std::string_view name) {
                                : Ecosystem::other;
 }
 
-std::vector<Dependency> dependencies_in(const Document& manifest) {
+std::expected<Dependencies, SyntaxError> dependencies_in(const Document& manifest) {
     const std::string& name = manifest.name;
     if (is_for_tests(name)) return {};
+    if (name.ends_with(".toml") || name == "Pipfile") return dependencies_in_toml(manifest.text);
     if (name == "pom.xml") return of_maven(manifest.text);
     if (name == "package.json") return of_npm(manifest);
     if (name.ends_with("proj")) return of_dotnet(manifest.text);
     Dependencies all;
-    TableReader tables;
+    SetupReader setup;
     std::int32_t number = 0;
     for (const std::string_view whole : split(manifest.text, '\n')) {
         ++number;
@@ -192,7 +186,7 @@ std::vector<Dependency> dependencies_in(const Document& manifest) {
         else if (name.ends_with(".txt"))
             add_requirement(line, number, all);
         else
-            tables.add(line, number, all);
+            setup.add(line, number, all);
     }
     return all;
 }

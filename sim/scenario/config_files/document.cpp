@@ -2,8 +2,6 @@
 
 #include "sim/scenario/config_files/text.h"
 
-#include <tuple>
-
 namespace brokerscope::sim::config_files {
 
 namespace {
@@ -63,10 +61,10 @@ Document::Document(std::string file_path, std::string_view bytes, std::string_vi
     if (bytes.size() > config_size_max) {
         error = {0, "larger than 8 MiB"};
     } else if (syntax == Syntax::yaml) {
-        auto file = parse_yaml(text);
-        if (!file) error = file.error();
-        if (file)
-            std::tie(nodes, tab_width) = std::pair(std::move(file->documents), file->tab_width);
+        if (auto documents = parse_yaml(text))
+            nodes = *std::move(documents);
+        else
+            error = documents.error();
         for (const YamlNode& node : nodes) entries.push_back(flatten(node));
     } else if (syntax == Syntax::hcl) {
         if (auto body = parse_hcl(text))

@@ -31,7 +31,6 @@ struct Document {
     Syntax syntax = Syntax::properties;
     std::vector<YamlNode> nodes;   ///< one for each YAML document
     std::vector<Entries> entries;  ///< likewise
-    std::size_t tab_width = 0;
     std::optional<SyntaxError> error;
     std::size_t number = 0;  ///< among several
     std::string config_map;  ///< the one that it is part of

@@ -105,9 +105,6 @@ Reading::Reading(const Document& document, const ReadOptions& read_options)
     file.path = document.path;
     if (document.error) fail(document.error->line, document.error->message);
     if (document.syntax == Document::Syntax::yaml) file.notation.separator = ": ";
-    if (document.tab_width > 0)
-        assume(translations("A tab counts as {} spaces. YAML does not allow tabs as indentation.",
-                            document.tab_width));
 }
 
 Origin Reading::origin_of(const Entry& entry) const {

@@ -51,16 +51,11 @@ struct YamlNode {
     }
 };
 
-struct YamlFile {
-    std::vector<YamlNode> documents;
-    std::size_t tab_width = 0;  ///< nonzero if tabs were used for indentation
-};
-
 /// Whether the text is a JSON object. As in .NET, it may have comments.
 bool is_json(std::string_view text);
 
-/// Also accepts tabs as indentation, and unquoted `@name@` and `{{ name }}` as values.
-std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text);
+/// Its documents. Also accepts unquoted `@name@` and `{{ name }}` as values.
+std::expected<std::vector<YamlNode>, SyntaxError> parse_yaml(std::string_view text);
 
 /// The scalars below `node`, each with its dotted path. A list of scalars is joined with commas.
 Entries flatten(const YamlNode& node);

@@ -126,19 +126,6 @@ std::string_view indentation_of(std::string_view line) {
     return line.substr(0, line.find_first_not_of(" \t"));
 }
 
-/// The smallest usual tab width that is larger than any indentation by spaces; 0 without tabs.
-std::size_t tab_width_of(const std::vector<std::string_view>& lines) {
-    bool has_tabs = false;
-    std::ptrdiff_t spaces = 0;
-    for (const std::string_view line : lines) {
-        if (trim(line).empty() || trim(line).starts_with('#')) continue;
-        has_tabs = has_tabs || indentation_of(line).contains('\t');
-        spaces = std::max(spaces, std::ranges::count(indentation_of(line), ' '));
-    }
-    if (!has_tabs) return 0;
-    return spaces < 2 ? 2 : spaces < 4 ? 4 : 8;
-}
-
 /// Build tools replace `@name@` and `{{ name }}` before a YAML parser sees them.
 std::string with_quoted_template(std::string_view line) {
     const std::size_t colon = line.find(": ");
@@ -217,10 +204,9 @@ bool is_json(std::string_view text) {
     return text.starts_with('"') || comment_length(text) > 0;
 }
 
-std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text) {
+std::expected<std::vector<YamlNode>, SyntaxError> parse_yaml(std::string_view text) {
     const std::string converted = is_json(text) ? json_as_yaml(text) : "";
     const std::vector<std::string_view> lines = split(converted.empty() ? text : converted, '\n');
-    YamlFile file{.tab_width = tab_width_of(lines)};
     std::string prepared;
     std::int32_t number = 0;
     for (const std::string_view line : lines) {
@@ -229,11 +215,13 @@ std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text) {
         if (content.starts_with("{{") || content.starts_with("{%"))
             return std::unexpected(SyntaxError{
                 number, "this is a template. Render it first, for example with helm template."});
-        std::size_t column = 0;
-        for (const char c : indentation_of(line))
-            column +=
-                c == '\t' && file.tab_width > 0 ? file.tab_width - (column % file.tab_width) : 1;
-        prepared.append(column, ' ');
+        if (content.empty() || content.starts_with('#') || !converted.empty())
+            prepared.append(indentation_of(line).size(), ' ');
+        else if (line.starts_with('\t'))  // yaml-cpp would read some of these
+            return std::unexpected(
+                SyntaxError{number, "invalid YAML: indent with spaces, not tabs"});
+        else
+            prepared += indentation_of(line);
         prepared += with_quoted_template(content) + '\n';
     }
     std::istringstream stream(prepared);
@@ -244,10 +232,6 @@ std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text) {
         while (builder.documents.size() < documents_max && parser.HandleNextDocument(builder)) {
         }
     } catch (const YAML::Exception& error) {
-        for (std::size_t i = 0; i < lines.size() && file.tab_width > 0; ++i)
-            if (indentation_of(lines[i]).contains('\t'))
-                return std::unexpected(SyntaxError{static_cast<std::int32_t>(i + 1),
-                                                   "invalid YAML: indent with spaces, not tabs"});
         // After a colon, yaml-cpp quotes the file.
         return std::unexpected(SyntaxError{
             error.mark.line + 1, "invalid YAML: " + error.msg.substr(0, error.msg.find(':')) +
@@ -258,8 +242,7 @@ std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text) {
     if (builder.is_too_large())
         return std::unexpected(
             SyntaxError{0, "too large or too deep with its YAML aliases expanded"});
-    file.documents = std::move(builder.documents);
-    return file;
+    return std::move(builder.documents);
 }
 
 Entries flatten(const YamlNode& node) {

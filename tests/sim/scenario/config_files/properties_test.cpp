@@ -36,10 +36,17 @@ TEST(ConfigFiles, every_sample_reads_the_same_however_it_was_saved) {
              {with_replaced(text, "\n", "\r\n"), with_replaced(text, "\n", "\r"),
               "\xef\xbb\xbf" + text, "\xff\xfe" + as_utf16(text, false),
               "\xfe\xff" + as_utf16(text, true), as_utf16(text, false), "# caf\xe9\n" + text,
-              with_replaced(text, "  ", "\t"), with_replaced(text, "\n", " \t\n"),
-              with_replaced(text, "=", ": "), with_replaced(text, "=", "\t=\t"),
-              with_replaced(text, "=", " = \\\n    "), text.substr(0, text.size() - 1)})
+              with_replaced(text, "\n", " \t\n"), with_replaced(text, "=", ": "),
+              with_replaced(text, "=", "\t=\t"), with_replaced(text, "=", " = \\\n    "),
+              text.substr(0, text.size() - 1)})
             EXPECT_EQ(values_of(parsed(path, saved)), expected) << path << "\n" << saved;
+        // Spring, Compose and Kubernetes all reject a tab as YAML's indentation.
+        if (const std::string tabbed = with_replaced(text, "  ", "\t");
+            path.ends_with(".yaml") || path.ends_with(".yml")) {
+            EXPECT_THAT(error_of(path, tabbed), HasSubstr("indent with spaces, not tabs")) << path;
+        } else {
+            EXPECT_EQ(values_of(parsed(path, tabbed)), expected) << path;
+        }
         ++samples;
     }
     EXPECT_GE(samples, 6);
