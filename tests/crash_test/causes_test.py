@@ -75,12 +75,21 @@ def test_a_stall_is_explained_by_its_record_and_does_not_hide_a_loss(project, or
 
 def test_input_that_waits_for_a_stalled_service_is_not_lost(project, orders):
     words = [*orders, "--topic", "paid", "--topic", "invoices", "--patience", "1s"]
+    words += ["--settle", "2s"]  # with so little patience, nothing else waits for a slow start
     words += ["--service", "pay=python3 stage.py orders paid", "--at-least-once", "topic:invoices"]
     # It joins late, so its group's first rebalance takes longer than the patience.
     words += ["--run", "mkdir lock || sleep 1000; sleep 0.7; exec python3 stage.py paid invoices"]
     failure = project.failure(*words, *project.trial("kill-before", "SyncGroup"))
     assert (failure["stalled"], "lost" in str(failure["harm"])) == (True, False)
     assert " 0 lost" in project.run(project.executable, "explain", failure["recording"]).stdout
+
+
+def test_a_later_service_that_starts_its_consumer_late_is_tested_too(project, orders):
+    words = [*orders, "--topic", "paid", "--topic", "invoices", "--at-least-once", "topic:invoices"]
+    words += ["--service", "pay=python3 stage.py orders paid"]
+    words += project.trial("kill-after", "OffsetCommit")
+    failure = project.failure(*words, "--run", "python3 stage.py paid invoices early slow")
+    assert "lost" in str(failure["harm"])
 
 
 def test_a_setup_that_writes_into_the_project_is_named(project):

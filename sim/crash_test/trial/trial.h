@@ -196,6 +196,7 @@ private:
     bool has_committed_all();
     std::int64_t committed_total() const;
     bool awaits_group();
+    bool has_idle_service() const;
     std::optional<Ending> ending_of_reference();
     std::optional<Ending> ending_of_trial();
     std::string backlog();

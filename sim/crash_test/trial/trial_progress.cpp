@@ -134,6 +134,17 @@ bool Trial::awaits_group() {
                });
 }
 
+/// One that still runs, and has neither fetched nor produced anything.
+bool Trial::has_idle_service() const {
+    std::set<std::string> idle;
+    for (const Instance& one : instances_) idle.insert(one.service);
+    for (const Instance& one : instances_)
+        if (one.is_finished || !one.life.positions.empty()) idle.erase(one.service);
+    for (const Step& step : outcome_.steps)
+        if (step.role() == "Produce") idle.erase(step.service);
+    return !idle.empty();
+}
+
 std::optional<Ending> Trial::ending_of_reference() {
     for (const std::string& line : server_.notes())
         if ((line.contains("TLS") || line.contains("SASL")) && outcome_.steps.empty())
@@ -149,7 +160,7 @@ std::optional<Ending> Trial::ending_of_reference() {
         return Ending::never_connects;
     }
     // Many services check their topics first, and start their consumers much later.
-    const bool awaits_consumer = !spec_.inputs.empty() && fetched_.empty();
+    const bool awaits_consumer = !spec_.inputs.empty() && (fetched_.empty() || has_idle_service());
     if ((awaits_consumer || !absent_services().empty()) && quiet < 2 * spec_.patience)
         return std::nullopt;
     if (connected_.empty()) return Ending::never_connects;
