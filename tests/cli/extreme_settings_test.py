@@ -10,12 +10,15 @@ import pytest
 
 EXECUTABLE = os.environ["BROKERSCOPE_EXECUTABLE"]
 # It replicates, rebalances, commits offsets and transactions, and loses a broker for a while.
+# Some extremes make a client retry without a pause for ten minutes. On a faster network, that is
+# ten million events, which take as long as a hang.
 SCENARIO = """scenario: extremes
 title: Extremes
 duration: 20s
 cluster:
   brokers: 3
   version: "4.2"
+  network: {latency: 5ms}
   config: {offsets.topic.num.partitions: 1, transaction.state.log.num.partitions: 1,
            share.coordinator.state.topic.num.partitions: 1}
   topics: {orders: {partitions: 2, replication.factor: 3, config: {}}}
