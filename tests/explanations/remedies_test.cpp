@@ -91,6 +91,12 @@ TEST(Remedies, a_missed_count_gets_an_example_and_keeps_the_repeats_that_it_expe
     EXPECT_EQ(told["fix"], "Set retention.ms=604800000 on topic prices.");
 }
 
+TEST(Remedies, two_changes_that_close_the_gap_come_before_one_that_only_moves_it) {
+    EXPECT_THAT(fix_for("../screen/chain.yaml"),
+                testing::StartsWith("Set isolation.level=read_committed on mailer. Make invoicer "
+                                    "commit its offsets and its results in one transaction."));
+}
+
 TEST(Remedies, a_missing_kafka_fix_is_an_upgrade) {
     EXPECT_THAT(fix_for("repl-join-isr-early"), HasSubstr("Upgrade to Kafka 2.0.1 (KAFKA-7128)"));
 }

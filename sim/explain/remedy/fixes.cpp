@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/assert.h"
 #include "core/config/config_table.h"
 #include "sim/explain/rerun/minimize.h"
 
@@ -13,6 +14,15 @@ bool has_tradeoff(const Changes& changes) {
     return std::ranges::any_of(changes, [](const Change& one) {
         return one.remedy != nullptr && one.remedy->is_tradeoff;
     });
+}
+
+/// The last row of the table that the changes need. Undoing a setting comes after all rows.
+const Remedy* last_row_of(const Changes& changes) {
+    const Remedy* last = remedies().data();
+    for (const Change& one : changes)
+        last =
+            std::max(last, one.remedy != nullptr ? one.remedy : std::to_address(remedies().end()));
+    return last;
 }
 
 /// The table has its own candidate for that key, or the setting is a protection that it recommends.
@@ -59,17 +69,23 @@ public:
         for (const Changes& changes : candidates) add(changes);
     }
 
-    /// Adds to `all` each candidate that is valid when it is tried alone.
-    void try_together(Changes all, const std::vector<Changes>& candidates) {
-        for (const Changes& changes : candidates) {
-            if (has_tradeoff(changes)) continue;
-            // Half of a fix can make a client retry for ever, and that rerun is given up.
-            const std::size_t skipped = lab_.skipped();
-            if (lab_.run(options_of(changes)) == nullptr && lab_.skipped() == skipped) continue;
-            for (const Change& change : changes)
-                if (!std::ranges::contains(all, change)) all.push_back(change);
-        }
+    void try_together(Changes first, const std::vector<Changes>& candidates) {
+        const Changes all = joined(std::move(first), candidates);
         if (judged(all).result <= Attempt::Result::reduces) add(all);
+    }
+
+    /// A fix without a guarantee may only have moved the gap away from these faults. Rows that come
+    /// before it remove a cause, so they are better even if it takes several.
+    void try_earlier_rows(std::vector<Changes> candidates) {
+        ASSERT(best() != nullptr);
+        std::erase_if(candidates, [last = last_row_of(best()->changes)](const Changes& one) {
+            return last_row_of(one) >= last || has_tradeoff(one);
+        });
+        const Attempt whole = judged(candidates.size() > 1 ? joined({}, candidates) : Changes{});
+        if (!whole.is_clean_fix()) return;
+        Attempt fewest = minimized(whole);
+        std::erase_if(attempts, [&](const Attempt& one) { return one.outcome == fewest.outcome; });
+        attempts.insert(attempts.begin(), std::move(fewest));
     }
 
     /// Null if no attempt prevents the harm.
@@ -82,6 +98,17 @@ public:
     std::vector<Attempt> attempts;
 
 private:
+    /// Adds to `all` each candidate that is valid alone. Its rerun need not have ended: half of a
+    /// fix can make a client retry forever.
+    Changes joined(Changes all, const std::vector<Changes>& candidates) const {
+        for (const Changes& changes : candidates) {
+            if (has_tradeoff(changes) || !lab_.accepts(options_of(changes))) continue;
+            for (const Change& change : changes)
+                if (!std::ranges::contains(all, change)) all.push_back(change);
+        }
+        return all;
+    }
+
     Attempt judged(const Changes& changes) {
         const Outcome* outcome = changes.empty() ? nullptr : lab_.run(options_of(changes));
         Attempt attempt =
@@ -147,6 +174,8 @@ Fixes find_fixes(Lab& lab, const Harm& harm, const ScenarioSettings& settings, c
     if (search.best() == nullptr || !search.best()->is_clean_fix() ||
         has_tradeoff(search.best()->changes))
         search.try_together({}, candidates);
+    else if (!search.best()->is_guaranteed && harm.kind == Harm::Kind::check)
+        search.try_earlier_rows(candidates);
     if (const Attempt* fix = search.best(); fix != nullptr && !fix->is_clean_fix()) {
         Leads next{.topics = leads.topics};
         for (const Attempt::NewHarm& added : fix->new_harms) {

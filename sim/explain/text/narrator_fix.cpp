@@ -160,15 +160,18 @@ void tell_no_fix(const Narrator& tell, const Analysis& found, PlainAnswer& answe
                                     ? msg("None was found")
                                     : msg("None was found, but some reruns took too long"));
     const cause::Attempt* near = near_miss(found);
-    // A change to an application has no name that fits into this sentence.
-    if (near == nullptr || words_for(near->changes.front().remedy)) return;
+    if (near == nullptr) return;
+    // A change to an application has no name that fits into the next sentence.
+    const bool has_name = !words_for(near->changes.front().remedy);
+    if (!has_name)
+        answer.caveats = words.say("Not enough: {advice}", {{"advice", instructions(tell, *near)}});
     words.append(answer.caveats,
                  near->result == Result::avoids_fault
                      ? msg("With {change} it does not occur, but a fault then has no effect")
                  : near->outcome->report.reached_duration
                      ? msg("With {change} it does not occur, but the run reaches its time limit")
                      : msg("With {change} it does not occur, but records stay undelivered"),
-                 {{"change", tell.change_text(*near, true)}});
+                 {{"change", has_name ? tell.change_text(*near, true) : words.say("this change")}});
     if (!near->new_harms.empty())
         words.append(answer.caveats, msg("That run has {harms}"),
                      {{"harms", tell.new_harms_text(*near)}});
