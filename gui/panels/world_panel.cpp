@@ -41,6 +41,7 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
         const Side& side = sides_[i] = {new Canvas(u"stage"_s, this), plainLabel(this),
                                         new DiskWatch(workspace.engine(), this)};
         side.title->setObjectName(u"title"_s);
+        side.title->setProperty("tone", u"run"_s);
         side.title->setContentsMargins(2 * grid, grid / 2, grid, 0);
         side.title->hide();
         side.canvas->setMinimumSize(240, 90);

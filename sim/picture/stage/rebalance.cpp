@@ -193,7 +193,7 @@ std::string GroupRebalance::detail(const Source& source) const {
     std::size_t paused = 0;
     core::Duration longest;
     for (const Handover& one : handovers) {
-        if (!one.to.empty() && one.to != one.from) moves.push_back(&one);
+        if (one.has_moved()) moves.push_back(&one);
         if (is_over ? one.pause.ns == 0 : one.stage != Handover::Stage::paused) continue;
         ++paused;
         longest = std::max(longest, one.pause);

@@ -14,6 +14,8 @@ struct GroupRebalance {
         std::string to;    ///< empty: that is not decided yet
         enum class Stage : std::uint8_t { held, paused, done } stage = Stage::held;
         core::Duration pause = {};  ///< without an owner, so far
+
+        bool has_moved() const { return !to.empty() && to != from; }
     };
 
     std::string cause;      ///< `consumer-2 joined`

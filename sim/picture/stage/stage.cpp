@@ -31,9 +31,8 @@ bool may_rebalance(const Source& source) {
 void draw_rebalance(Pad& pad, Rect line) {
     const std::optional<GroupRebalance> latest =
         pad.shows(Layer::causes) ? latest_rebalance(pad.source) : std::nullopt;
-    const auto has_moved = [](const GroupRebalance::Handover& one) { return one.to != one.from; };
     if (!latest || (pad.source.emphasis.is_opening() && latest->is_over &&
-                    std::ranges::none_of(latest->handovers, has_moved)))
+                    std::ranges::none_of(latest->handovers, &GroupRebalance::Handover::has_moved)))
         return;
     const std::string headline = latest->headline(pad.source);
     const std::string detail = latest->detail(pad.source);
@@ -146,9 +145,8 @@ void draw_grown(Pad& pad, Board& board, Rect area, double lift) {
     const auto columns = static_cast<double>(board.columns.size());
     const double width =
         std::max(least.width + 110, board.form == Board::Form::grid ? 480 + (200 * columns) : 780);
-    // Code, disks and long logs have better uses for the room.
+    // Disks and long logs have better uses for the room.
     const bool may_grow = (pad.source.emphasis.has_problem || pad.source.has_few_records()) &&
-                          !pad.shows(Layer::consumer_code) && !pad.shows(Layer::producer_code) &&
                           !pad.shows(Layer::disks);
     const double growth =
         std::clamp(std::min(area.width / width, area.height / std::max(least.height * 1.15, 340.0)),

@@ -137,7 +137,8 @@ std::vector<scene::Track> tracks_of(const Recording& recording, std::string part
     collector.finish();
     const Speech say(language);
     std::vector<scene::Track> rows;
-    if (!tracks.leaders.empty())
+    // A leader that never changes is no news.
+    if (tracks.leaders.size() > 1 && tracks.leaders.back().from > core::Instant{})
         rows.push_back(
             {"leaders", say("Leader of {}", tracks.partition), std::move(tracks.leaders)});
     if (!tracks.lag.empty())

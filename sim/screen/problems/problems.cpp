@@ -359,7 +359,9 @@ trace::EventId Problems::opening() const {
         if (phase != nullptr && phase->phase >= trace::Phase::audit) break;
         has_fault |= std::holds_alternative<trace::FaultFired>(event.payload);
         if (has_fault && scene::is_notable(event) && kinds.insert(event.payload.index()).second)
-            news = event.id;
+            // A deleted topic leaves nothing to look at, so the work after it is shown instead.
+            news = std::holds_alternative<trace::TopicDeleted>(event.payload) ? trace::no_event
+                                                                              : event.id;
         if (std::holds_alternative<trace::BatchAcknowledged>(event.payload) ||
             std::holds_alternative<trace::RecordProcessed>(event.payload))
             work = event.id;

@@ -50,11 +50,57 @@ public:
             if (hop.reader != nullptr) all.push_back({consumer(*hop.reader)});
         }
         if (const Hop& last = best.hops.back(); last.reader != nullptr)
-            all.back().store = results(handled_shelf(pad_, *last.reader, partitions(last.topic)));
+            all.back().store = results_of(last);
+        if (source_.emphasis.has_problem) fold_before_problem(all);
         return all;
     }
 
 private:
+    /// The legs before the first one that the problem is about keep only their names and counts.
+    void fold_before_problem(std::vector<Leg>& all) const {
+        const auto is_subject = [&](const std::string& node) {
+            return source_.emphasis.subjects.contains(node);
+        };
+        const auto first = std::ranges::find_if(
+            all, [&](const Leg& leg) { return std::ranges::any_of(leg.actor.nodes, is_subject); });
+        // The last leg has no topic of its own, so its input must stay.
+        if (all.end() - first < 2) return;
+        for (Leg& leg : std::ranges::subrange(all.begin(), first))
+            if (leg.store && !leg.store->is_harmed && !leg.actor.is_harmed) {
+                leg.store->rows.clear();
+                leg.actor.rows.clear();
+            }
+    }
+
+    /// Those that the problem is about, and at most two.
+    std::vector<trace::Partition> shown_partitions(const std::string& topic) const {
+        constexpr std::size_t rows_max = 2;
+        const auto& subjects = source_.emphasis.subjects;
+        std::vector<trace::Partition> shown;
+        for (const trace::Partition one : partitions(topic))
+            if (shown.size() < rows_max &&
+                (subjects.empty() || subjects.contains(source_.text(one))))
+                shown.push_back(one);
+        return shown;
+    }
+
+    std::string names_of(const std::vector<trace::Partition>& some) const {
+        std::string names;
+        for (const trace::Partition one : some)
+            names += fmt::format("{}{}", names.empty() ? "" : ", ", source_.text(one));
+        return names;
+    }
+
+    /// In a problem, they are the results of the cards that are shown above them.
+    Station results_of(const Hop& hop) const {
+        const std::vector<trace::Partition> all = partitions(hop.topic);
+        const std::vector<trace::Partition> shown = shown_partitions(hop.topic);
+        const bool is_part = source_.emphasis.has_problem && !shown.empty() && shown != all;
+        Station station = results(handled_shelf(pad_, *hop.reader, is_part ? shown : all));
+        if (is_part) station.note = pad_.say("from {}", names_of(shown));
+        return station;
+    }
+
     std::vector<trace::Partition> partitions(const std::string& topic) const {
         std::vector<trace::Partition> all = source_.partitions();
         std::erase_if(all, [&](trace::Partition one) { return source_.text(one.topic) != topic; });
@@ -223,24 +269,19 @@ private:
     }
 
     Station topic(const Hop& hop) const {
-        constexpr std::size_t rows_max = 2;
         const std::vector<trace::Partition> all = partitions(hop.topic);
         Station station{.title = hop.topic,
                         .entity = "mark:topic:" + hop.topic,
                         .has_offsets = pad_.shows(Layer::watermarks),
                         .places = places_};
         std::int64_t waiting = 0;
-        std::string shown;
-        for (const trace::Partition partition : all) {
+        const std::vector<trace::Partition> rows = shown_partitions(hop.topic);
+        const std::string shown = names_of(rows);
+        for (const trace::Partition partition : rows) {
             const ReplicaView* log = source_.view.log_of(partition);
             const core::Offset done = finished(hop, partition);
-            const auto& subjects = source_.emphasis.subjects;
-            if (station.rows.size() == rows_max ||
-                (!subjects.empty() && !subjects.contains(source_.text(partition))))
-                continue;
             if (log != nullptr) waiting += std::max<std::int64_t>(log->log_end - done, 0);
             station.rows.push_back(log != nullptr ? log_row(*log, done) : Shelf{});
-            shown += fmt::format("{}{}", shown.empty() ? "" : ", ", source_.text(partition));
         }
         if (all.size() > 1 && !shown.empty())
             station.note =

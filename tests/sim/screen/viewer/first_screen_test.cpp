@@ -193,7 +193,17 @@ TEST(FirstScreens, a_pipeline_shows_each_step_with_the_orders_that_it_repeated) 
     }
     EXPECT_THAT(scene::words_in(list, "mark:topic:invoices"),
                 HasSubstr("#2 0 #3 1 #6 2 #7 3 #2 4 #3 5"));
-    EXPECT_THAT(scene::words_in(list, "mark:results"), HasSubstr("Emailed: 18"));
+    EXPECT_THAT(scene::words_in(list, "mark:results"),
+                HasSubstr("Emailed: 8 from invoices/0 #2 #3 #6 #7 #2 #3"));
+    EXPECT_THAT(scene::words_in(list, "mark:topic:orders"), testing::Not(HasSubstr("#")))
+        << "nothing went wrong there";
+}
+
+TEST(FirstScreens, a_run_does_not_open_while_its_topic_is_deleted) {
+    const std::string path = source_path("scenarios/offsets/topic-recreated.yaml");
+    FirstScreen screen(Recording::make(scenario::load_file(path).value()), "en");
+    EXPECT_THAT(scene::words_in(screen.picture(stage_sizes[1])),
+                testing::AllOf(HasSubstr("Leader"), testing::Not(HasSubstr("Charged: 0"))));
 }
 
 TEST(FirstScreens, leave_out_what_only_happens_at_the_same_time) {
