@@ -32,8 +32,10 @@ function(source_library name)
 endfunction()
 
 source_library(fmt ALIAS fmt::fmt SOURCES fmtlib/src/format.cc HEADERS fmtlib/include)
-source_library(yaml-cpp SOURCES yaml-cpp/src/*.cpp HEADERS yaml-cpp/include)
-set_target_properties(yaml-cpp PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+# Nothing asks for its version, which its own build would define.
+source_library(yaml SOURCES libyaml/src/*.c EXCLUDE "/(dumper|emitter|loader|writer).c$" HEADERS libyaml/include
+    DEFINITIONS YAML_VERSION_STRING=0 YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=0 YAML_VERSION_PATCH=0)
+source_library(pugixml SOURCES pugixml/src/pugixml.cpp HEADERS pugixml/src DEFINITIONS PUGIXML_NO_XPATH)
 source_library(zlib ALIAS ZLIB::ZLIB SOURCES zlib/*.c EXCLUDE /gz[a-z]*.c$ HEADERS zlib)
 if(APPLE)  # zlib 1.2 mistakes it for classic Mac OS, and would define this name as NULL
     target_compile_definitions(zlib PRIVATE fdopen=fdopen)
@@ -66,7 +68,7 @@ block()
 endblock()
 
 # Header-only libraries come from the system, without the system's other headers.
-foreach(library boost nlohmann CLI toml++)
+foreach(library boost nlohmann CLI toml++ utf8cpp)
     file(CREATE_LINK /usr/include/${library} ${headers}/${library} SYMBOLIC)
 endforeach()
 include_directories(SYSTEM ${headers})

@@ -63,7 +63,7 @@ for target in "$@"; do
     cmake --install "build/$target" --component command --prefix "$work/$name" >/dev/null
     tail --lines=+1 LICENSE build/tools/portable-sources/{*/debian/copyright,openssl/LICENSE.txt} \
         build/tools/zig/lib/*/site-packages/ziglang/{LICENSE,lib/libc/{musl/COPYRIGHT,mingw/COPYING},lib/libcxx/LICENSE.TXT} \
-        /usr/share/doc/{nlohmann-json3-dev,libboost-dev,libcli11-dev,libtomlplusplus-dev}/copyright >"$work/$name/licenses.txt"
+        /usr/share/doc/{nlohmann-json3-dev,libboost-dev,libcli11-dev,libtomlplusplus-dev,libutfcpp-dev}/copyright >"$work/$name/licenses.txt"
     if [ "$system" = Windows ]; then
         jar --create --no-manifest --file "$out/$name.zip" -C "$work" "$name"
     else

@@ -60,7 +60,7 @@ tail --lines=+1 LICENSE gui/fonts/*.LICENSE.txt "$tools"/web-sources/*/debian/co
     "$modules"/{fzstd/LICENSE,gifenc/LICENSE.md,@{codemirror,lezer,marijn}/*/LICENSE} \
     "$modules"/{crelt,style-mod,w3c-keyname}/LICENSE \
     "${emscripten[0]}"/{LICENSE,system/lib/libc/musl/COPYRIGHT,system/lib/libcxx/LICENSE.TXT} \
-    /usr/share/doc/{nlohmann-json3-dev,libboost-dev,libtomlplusplus-dev}/copyright >"$app/licenses.txt"
+    /usr/share/doc/{nlohmann-json3-dev,libboost-dev,libtomlplusplus-dev,libutfcpp-dev}/copyright >"$app/licenses.txt"
 
 rm -rf "$build/app"
 mv "$app" "$build/app"

@@ -11,8 +11,8 @@
 #include "gui/panels/results/problems_panel.h"
 #include "gui/panels/results/search_panel.h"
 #include "gui/sandbox/sandbox_page.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/yaml/encoding.h"
 
 #include <QSplitter>
 #include <QStackedWidget>
@@ -73,7 +73,7 @@ void MainWindow::asDocument(std::function<void()> then) {
 }
 
 void MainWindow::openToCorrect(const QString& path) {
-    const std::string text = scenario::decode_text(scenarioFileAt(path)).text;
+    const std::string text = scenario::decode_text(scenarioFileAt(path));
     const std::optional<std::string> empty =
         sim::stand_in_for(fromQt(path), text, workspace_.language());
     if (!empty || scenario::load(text, fromQt(path))) return;

@@ -4,7 +4,7 @@
 #include "gui/widgets/prompts.h"
 #include "sim/platform/crew.h"
 #include "sim/scenario/config_files/document.h"
-#include "sim/scenario/yaml/encoding.h"
+#include "sim/scenario/input/encoding.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -81,7 +81,7 @@ void AuditPage::addFiles(const QStringList& paths) {
             continue;
         }
         workspace_.engine().cancel(std::exchange(job_, 0));
-        page_.add_file({fromQt(path), scenario::decode_text(file.readAll().toStdString()).text},
+        page_.add_file({fromQt(path), scenario::decode_text(file.readAll().toStdString())},
                        workspace_.speech());
     }
     refresh();

@@ -1,7 +1,7 @@
 #include "gui/editor/editing.h"
 
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/yaml/document.h"
-#include "sim/scenario/yaml/encoding.h"
 #include "sim/screen/document/saved_moment.h"
 #include "sim/screen/results/differences_page.h"
 #include "sim/session/library.h"
@@ -27,8 +27,7 @@ namespace {
 QString textIn(const QString& path) {
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly)) return {};
-    return toQt(
-        scenario::decode_text(file.read(scenario::document_bytes_max + 1).toStdString()).text);
+    return toQt(scenario::decode_text(file.read(scenario::document_bytes_max + 1).toStdString()));
 }
 
 std::string withUnixLines(QString text) { return fromQt(text.replace(u"\r\n"_s, u"\n"_s)); }

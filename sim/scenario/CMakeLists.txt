@@ -12,8 +12,7 @@ brokerscope_library(sim/scenario
             settings/profiles.cpp settings/role_settings.cpp settings/secrets.cpp settings/setting_catalog.cpp
             settings/setting_effects.cpp settings/setting_hints.cpp settings/settings.cpp
             settings/tool_output.cpp write/differences.cpp write/stored_text.cpp write/write_clients.cpp
-            write/write_faults.cpp write/writer.cpp yaml/document.cpp yaml/document_walk.cpp yaml/encoding.cpp
-            yaml/mend.cpp yaml/respelling.cpp yaml/scalar_source.cpp yaml/set_path.cpp yaml/typing.cpp
-            yaml/utf8.cpp yaml/yaml_mistake.cpp yaml/yaml_text.cpp
+            write/write_faults.cpp write/writer.cpp yaml/document.cpp yaml/document_walk.cpp
+            yaml/set_path.cpp yaml/utf8.cpp yaml/yaml_text.cpp
     DEPENDS sim/scenario/config_files core/trace core/config core/base
-    LIBRARIES yaml-cpp fmt::fmt)
+    LIBRARIES fmt::fmt)

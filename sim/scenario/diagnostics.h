@@ -11,12 +11,6 @@
 
 namespace brokerscope::sim::scenario {
 
-struct Diagnostic {
-    Place place;
-    std::string message;
-    friend auto operator<=>(const Diagnostic&, const Diagnostic&) = default;
-};
-
 class Diagnostics {
 public:
     /// `sources[0]` names the file, `sources[n]` the n-th `--set`.

@@ -2,6 +2,7 @@
 
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/format/validate.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/load_variants.h"
 #include "sim/scenario/read/includes.h"
@@ -14,8 +15,6 @@
 #include "sim/scenario/settings/secrets.h"
 #include "sim/scenario/settings/setting_effects.h"
 #include "sim/scenario/yaml/document.h"
-#include "sim/scenario/yaml/encoding.h"
-#include "sim/scenario/yaml/mend.h"
 #include "sim/scenario/yaml/set_path.h"
 
 #include <fmt/format.h>
@@ -75,7 +74,7 @@ void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagno
 /// A syntax error can quote its line, so it is reworded if that line has a secret.
 Diagnostics without_secret_lines(const Diagnostics& errors, std::string_view bytes,
                                  std::vector<std::string> sources) {
-    const std::string text = decode_text(bytes).text;
+    const std::string text = decode_text(bytes);
     Diagnostics reworded(std::move(sources));
     for (const Diagnostic& error : errors.list()) {
         std::string_view line = text;
@@ -176,11 +175,10 @@ public:
             parse_sets();
             if (!options_.is_from_trace || around) expand_includes(*document, includes);
             if (served_ == nullptr) hide_secrets(*document);
-            mend(*document, diagnostics_);
             Node modeled = *document;
             keep_modeled_settings(modeled, scenario_shape, diagnostics_);
-            validate(modeled, scenario_shape, diagnostics_);
-            wanted = judge(*document);
+            // Whatever refers to a part that cannot be read would seem wrong too.
+            if (validate(modeled, scenario_shape, diagnostics_)) wanted = judge(*document);
         }
         if (!diagnostics_.empty()) return std::unexpected(std::move(diagnostics_));
         ASSERT(wanted.has_value(), "a file without a fault has what was asked for");

@@ -5,6 +5,7 @@
 #include "core/base/time.h"
 #include "core/base/types.h"
 #include "sim/language/text.h"
+#include "sim/scenario/input/place.h"
 
 #include <cstdint>
 #include <map>
@@ -13,15 +14,6 @@
 #include <vector>
 
 namespace brokerscope::sim::scenario {
-
-/// Where something stands in what a person wrote; lines and columns count from 1. `source` 0 is the
-/// scenario file, n the n-th `--set` of the command line.
-struct Place {
-    std::int32_t line = 0;
-    std::int32_t column = 0;
-    std::int32_t source = 0;
-    friend auto operator<=>(const Place&, const Place&) = default;
-};
 
 /// A span of virtual time, constant or drawn.
 struct Latency {

@@ -44,10 +44,10 @@ TEST_F(SavedFiles, run_under_any_name_and_from_standard_input) {
 }
 
 TEST_F(SavedFiles, name_the_cause_of_a_mistake) {
-    says("run tab.yaml", 2,
-         "tab.yaml:5:1: the indentation contains a tab; YAML allows only spaces");
+    says("run tab.yaml", 2, "tab.yaml:5:1: invalid YAML: indent with spaces, not tabs");
     says("run no-quotes.yaml", 2,
-         "no-quotes.yaml:5:111: a value that contains brackets needs quotes: write \"order {n}\"");
+         "no-quotes.yaml:5:117: invalid YAML: did not find expected ',' or '}'; a value with \"{\" "
+         "here needs quotes");
     says("run kill.yaml", 2,
          "kill.yaml:7:19: there is no action \"kill\", did you mean \"crash\"? The actions are");
     says("run good.yml --set clients.shp.send.count=3", 2,

@@ -56,7 +56,7 @@ function(probe_program name)
     endforeach()
     add_custom_command(OUTPUT hash_probe_${name}
         COMMAND ${ARG_COMPILER} ${objects} -o hash_probe_${name}
-                -lfmt -lyaml-cpp -lz -llz4 -lsnappy -lzstd -lisal -lre2 -lsqlite3
+                -lfmt -lyaml -lz -llz4 -lsnappy -lzstd -lisal -lre2 -lsqlite3
         DEPENDS ${objects}
         COMMENT "Probe: ${name}" VERBATIM)
     add_custom_target(${name}_probe DEPENDS hash_probe_${name})

@@ -75,11 +75,10 @@ TEST(Chinese, a_term_that_the_glossary_translates_is_not_left_in_english) {
 }
 
 TEST(Chinese, the_sources_leave_it_to_the_catalog) {
-    const std::vector<std::string_view> exempt{
-        // These recognize Chinese in what users write.
-        "sim/cli/lesson/roster.cpp", "sim/scenario/yaml/respelling.cpp", "sim/lessons/lint/",
-        // It writes a scenario, whose title is in the file.
-        "sim/screen/sandbox/model/scenario_text.cpp"};
+    const std::vector<std::string_view> exempt{// These recognize Chinese in what users write.
+                                               "sim/cli/lesson/roster.cpp", "sim/lessons/lint/",
+                                               // It writes a scenario, whose title is in the file.
+                                               "sim/screen/sandbox/model/scenario_text.cpp"};
     for (const SourceFile& file : read_tree({"core", "sim", "gui"}, {".cpp", ".h", ".ts"})) {
         if (std::ranges::any_of(exempt, [&](auto one) { return file.path.starts_with(one); }))
             continue;

@@ -78,7 +78,7 @@ public:
 
     /// A template of another project is no reason to doubt this one.
     void reject(const Document& manifest, const SyntaxError& error) {
-        if (!lowercase(manifest.text).contains("kafka")) return;
+        if (!mentions_a_client(manifest.text)) return;
         project_.reject({.line = error.line, .file = manifest.path}, manifest.name,
                         translations("its dependencies cannot be read: {}", error.message));
     }

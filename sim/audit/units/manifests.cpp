@@ -2,8 +2,6 @@
 
 #include "sim/scenario/config_files/text.h"
 
-#include <fmt/format.h>
-
 namespace brokerscope::sim::config_files {
 
 namespace {
@@ -19,50 +17,6 @@ std::string_view between(std::string_view text, std::string_view open, std::stri
     if (start == nowhere) return {};
     text.remove_prefix(start + open.size());
     return trim(text.substr(0, text.find(close)));
-}
-
-/// Overwrites everything from each `open` to its `close`, and keeps the line ends.
-void blank_out(std::string& text, std::string_view open, std::string_view close) {
-    for (std::size_t at = 0; (at = text.find(open, at)) != nowhere;)
-        for (const std::size_t end = std::min(text.find(close, at), text.size()); at < end; ++at)
-            if (text[at] != '\n') text[at] = ' ';
-}
-
-/// Calls `use` with each element that starts with `open`, and its line.
-template <class Use>
-void for_elements(std::string_view xml, std::string_view open, std::string_view close, Use use) {
-    std::int32_t line = 1;
-    for (std::size_t at = 0; (at = xml.find(open)) != nowhere; xml.remove_prefix(at + 1)) {
-        line += static_cast<std::int32_t>(std::ranges::count(xml.substr(0, at), '\n'));
-        const std::string_view rest = xml.substr(at, xml.find(open, at + 1) - at);
-        use(rest.substr(0, rest.find(close)), line);
-    }
-}
-
-Dependencies of_maven(std::string xml) {
-    blank_out(xml, "<!--", "-->");
-    for (const char* element : {"dependencyManagement", "exclusions", "plugins"})
-        blank_out(xml, fmt::format("<{}>", element), fmt::format("</{}>", element));
-    Dependencies all;
-    for_elements(xml, "<dependency>", "</dependency>", [&](std::string_view one, auto line) {
-        const std::string_view name = between(one, "<artifactId>", "<");
-        if (between(one, "<scope>", "<") == "test" || !name.contains("kafka")) return;
-        std::string_view version = between(one, "<version>", "<");
-        if (version.starts_with("${"))
-            version = between(xml, fmt::format("<{}>", between(version, "${", "}")), "<");
-        all.push_back({std::string(name), pinned(version), line});
-    });
-    return all;
-}
-
-Dependencies of_dotnet(std::string xml) {
-    blank_out(xml, "<!--", "-->");
-    Dependencies all;
-    for_elements(xml, "<PackageReference", "/>", [&](std::string_view one, auto line) {
-        all.push_back({std::string(between(one, "Include=\"", "\"")),
-                       pinned(between(one, "Version=\"", "\"")), line});
-    });
-    return all;
 }
 
 Dependencies of_npm(const Document& manifest) {
@@ -143,6 +97,14 @@ void add_requirement(std::string_view text, std::int32_t line, Dependencies& all
     if (!name.empty()) all.push_back({std::move(name), pinned(text), line});
 }
 
+bool mentions_a_client(std::string_view text) {
+    const std::string names = package_name(text);
+    for (const ClientLibrary& library : client_library_table())
+        for (const std::string_view package : tokens(library.packages, "|"))
+            if (names.contains(package_name(package))) return true;
+    return names.contains("kafka");
+}
+
 std::optional<Ecosystem> ecosystem_of_manifest(std::string_view name) {
     if (is_one_of(name, {"pom.xml", "build.gradle", "build.gradle.kts"})) return Ecosystem::jvm;
     if (name == "go.mod") return Ecosystem::go;
@@ -170,9 +132,8 @@ std::expected<Dependencies, SyntaxError> dependencies_in(const Document& manifes
     const std::string& name = manifest.name;
     if (is_for_tests(name)) return {};
     if (name.ends_with(".toml") || name == "Pipfile") return dependencies_in_toml(manifest.text);
-    if (name == "pom.xml") return of_maven(manifest.text);
+    if (name == "pom.xml" || name.ends_with("proj")) return dependencies_in_xml(manifest.text);
     if (name == "package.json") return of_npm(manifest);
-    if (name.ends_with("proj")) return of_dotnet(manifest.text);
     Dependencies all;
     SetupReader setup;
     std::int32_t number = 0;
@@ -192,9 +153,7 @@ std::expected<Dependencies, SyntaxError> dependencies_in(const Document& manifes
 }
 
 std::string spring_boot_version(const Document& manifest) {
-    if (const std::string_view parent = between(manifest.text, "<parent>", "</parent>");
-        parent.contains("spring-boot-starter-parent"))
-        return pinned(between(parent, "<version>", "<"));
+    if (manifest.name == "pom.xml") return spring_boot_version_in_pom(manifest.text);
     for (const std::string_view line : split(manifest.text, '\n'))
         if (contains_any(line, {"org.springframework.boot'", "org.springframework.boot\""}) &&
             trim(line).starts_with("id"))

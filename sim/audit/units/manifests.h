@@ -17,6 +17,9 @@ struct Dependency {
 std::optional<Ecosystem> ecosystem_of_manifest(std::string_view name);
 Ecosystem ecosystem_of_code(std::string_view name);
 
+/// Whether the text of a manifest has the word Kafka, or the name of a known client's package.
+bool mentions_a_client(std::string_view text);
+
 /// Those of the program itself, without those of its tests and build tools.
 std::expected<std::vector<Dependency>, SyntaxError> dependencies_in(const Document& manifest);
 /// Empty if the manifest does not state it.
@@ -24,6 +27,8 @@ std::string spring_boot_version(const Document& manifest);
 
 // For the readers of each syntax.
 std::expected<std::vector<Dependency>, SyntaxError> dependencies_in_toml(std::string_view text);
+std::expected<std::vector<Dependency>, SyntaxError> dependencies_in_xml(std::string_view text);
+std::string spring_boot_version_in_pom(std::string_view text);
 /// Whether the name of a file, scope or group says that it is not for the program itself.
 bool is_for_tests(std::string_view name);
 /// Empty for a range such as `>=2.0`, which says nothing about the version in use.

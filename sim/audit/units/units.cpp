@@ -163,7 +163,7 @@ bool is_worth_parsing(const Source& source) {
     if (is_source_code(name))
         return contains_any(text + lowercase(name), {"kafka", "sarama", "franz-go"});
     if (ecosystem_of_manifest(name))
-        return contains_any(text, {"kafka", "sarama", "franz-go", "springframework.boot"});
+        return mentions_a_client(text) || text.contains("springframework.boot");
     return is_kustomization(name) || name == audit_file_name ||
            contains_any(name,
                         {"application", "appsettings", "compose", "values", ".tf", "kafka"}) ||

@@ -6,8 +6,8 @@
 #include "sim/crash_test/relay.h"
 #include "sim/platform/files.h"
 #include "sim/scenario/format/forms.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/input/input_file.h"
-#include "sim/scenario/yaml/encoding.h"
 #include "sim/scenario/yaml/yaml_text.h"
 #include "sim/serve/control/control_records.h"
 
@@ -98,7 +98,7 @@ std::expected<void, std::string> read_lines(const std::string& path, bool is_jso
                                             std::vector<StoredRecord>& into) {
     const auto bytes = read_input_file(path, input_bytes_max);
     if (!bytes) return std::unexpected("cannot read: " + bytes.error());
-    std::istringstream lines(with_one_record_per_line(scenario::decode_text(*bytes).text));
+    std::istringstream lines(with_one_record_per_line(scenario::decode_text(*bytes)));
     int number = 0;
     for (std::string line; std::getline(lines, line);) {
         ++number;

@@ -4,4 +4,4 @@ brokerscope_library(sim/scenario/config_files
             spelling.cpp spring.cpp
             spring_profiles.cpp stated_version.cpp strimzi.cpp text.cpp topic_descriptions.cpp yaml_syntax.cpp
     DEPENDS sim/language sim/scenario/input core/config core/base
-    LIBRARIES yaml-cpp fmt::fmt re2)
+    LIBRARIES fmt::fmt re2)

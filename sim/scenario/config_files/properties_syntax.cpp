@@ -1,5 +1,6 @@
 #include "sim/scenario/config_files/syntax.h"
 #include "sim/scenario/config_files/text.h"
+#include "sim/scenario/input/encoding.h"
 
 #include <charconv>
 
@@ -27,7 +28,7 @@ std::optional<std::string> unescape(std::string_view text) {
                 return std::nullopt;
             units += static_cast<char16_t>(unit);
         }
-        result += from_utf16(units);
+        result += scenario::from_utf16(units).value_or("\uFFFD");
         if (text.empty()) break;
         const bool is_escape = text[0] == '\\' && text.size() > 1;
         const char c = text[is_escape ? 1 : 0];

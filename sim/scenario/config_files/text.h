@@ -15,9 +15,6 @@ namespace brokerscope::sim::config_files {
 /// Returns nothing for a binary file.
 std::optional<std::string> decode(std::string_view bytes);
 
-/// UTF-8 for UTF-16 code units. An unpaired surrogate becomes U+FFFD.
-std::string from_utf16(std::u16string_view units);
-
 std::string_view trim(std::string_view text);
 std::string lowercase(std::string_view text);
 std::string uppercase(std::string_view text);

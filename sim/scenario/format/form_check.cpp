@@ -5,7 +5,7 @@
 #include "sim/scenario/event_fields.h"
 #include "sim/scenario/expression.h"
 #include "sim/scenario/format/forms.h"
-#include "sim/scenario/yaml/typing.h"
+#include "sim/scenario/input/punctuation.h"
 #include "sim/scenario/yaml/utf8.h"
 
 #include <fmt/format.h>
@@ -154,12 +154,11 @@ std::optional<std::string> find_fault(std::string_view text, Form form) {
         (form == Form::fix && std::ranges::find(future_fixes, text) != future_fixes.end());
     if (is_of_the_future) return fmt::format("{} is not modeled yet; remove it", text);
     if (why.contains("not modeled yet")) return why;
-    if (const std::string right = respelled(text, form); !right.empty())
-        return fmt::format("\"{}\" is not {}: write {}", shown, describe(form), right);
-    for (std::size_t i = 0; i < text.size() && form != Form::text_with_n; ++i)
-        if (const TwinSign sign = twin_sign(text.substr(i)); !sign.written.empty())
-            return fmt::format("\"{}\" is not {}: it contains {}", shown, describe(form),
-                               name_of(sign));
+    if (const std::string hint = foreign_sign_hint(text);
+        !hint.empty() && form != Form::text_with_n)
+        return fmt::format("\"{}\" is not {}{}", shown, describe(form), hint);
+    if (text.contains('(') && !text.contains(')') && form != Form::text_with_n)
+        why = "inside {} or [], a value that contains a comma needs quotes";
     if (!why.empty()) return fmt::format("\"{}\" is not {}: {}", shown, describe(form), why);
     return fmt::format("\"{}\" is not {}{}", shown, describe(form),
                        did_you_mean(text, names_of(form)));

@@ -53,10 +53,6 @@ bool fits(std::string_view text, Form form);
 /// Why `text` is not of this form; nothing if it is.
 std::optional<std::string> find_fault(std::string_view text, Form form);
 
-/// How to write what somebody probably means by `text` (`1500ms or 1.5ms` by `1,500ms`, `true` by
-/// `yes`), so that the form takes it; empty if nobody knows. Pre: the form does not take `text`.
-std::string respelled(std::string_view text, Form form);
-
 std::optional<std::int64_t> parse_integer(std::string_view text);
 std::optional<bool> parse_boolean(std::string_view text);
 /// 0 or longer.

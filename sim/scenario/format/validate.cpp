@@ -1,7 +1,9 @@
 #include "sim/scenario/format/validate.h"
 
 #include "core/base/api_key.h"
+#include "sim/scenario/input/punctuation.h"
 #include "sim/scenario/metric_names.h"
+#include "sim/scenario/settings/setting_catalog.h"
 #include "sim/scenario/yaml/utf8.h"
 
 #include <fmt/format.h>
@@ -66,6 +68,7 @@ public:
         if (node.kind == Node::Kind::scalar && shape.takes_scalar()) return scalar(node, shape);
         if (node.kind == Node::Kind::sequence && shape.item != nullptr) return list(node, shape);
         if (node.kind == Node::Kind::map && shape.takes_map()) return map(node, shape);
+        has_read_all_ = false;
         if (node.kind == Node::Kind::map && shape.pending_map)
             return add(node, fmt::format("{} as a map is not modeled yet; write a single value",
                                          shape.what));
@@ -79,8 +82,11 @@ public:
             return add(node, fmt::format("expected {}, found {}: put JSON in single quotes, as in "
                                          "'{{\"id\": {{n}}}}'",
                                          shape.what, show(node)));
-        add(node, fmt::format("expected {}, found {}", expected(shape), show(node)));
+        add(node, fmt::format("expected {}, found {}{}", expected(shape), show(node),
+                              foreign_sign_hint(node.scalar)));
     }
+
+    bool has_read_all() const { return has_read_all_; }
 
 private:
     void add(const Node& node, std::string message) {
@@ -94,6 +100,7 @@ private:
                 node, fmt::format("{}: {} is not modeled yet; supported values: {}",
                                   first_of(shape.what), node.scalar, fmt::join(shape.words, ", ")));
         if (shape.scalar == Form::none) {
+            has_read_all_ = has_read_all_ && !shape.takes_map();
             const std::vector<std::string_view> words(shape.words.begin(), shape.words.end());
             // A long list says less than the nearest name.
             if (words.size() > 12)
@@ -161,6 +168,11 @@ private:
             else
                 foreign_name(*entry, shape);
         }
+        // An unknown key may be the missing one, misspelled.
+        const bool has_unknown_key =
+            !others.empty() && shape.names == Names::none && shape.own_names == Form::none;
+        has_read_all_ = has_read_all_ && !has_unknown_key;
+        if (has_unknown_key) return;
         for (const Key& key : shape.keys)
             if (key.required && node.find(key.name) == nullptr)
                 add(node, fmt::format("{} needs \"{}\"", first_of(shape.what), key.name));
@@ -202,8 +214,9 @@ private:
 
     void setting(const Entry& entry, core::ConfigRole role) {
         if (entry.value.kind != Node::Kind::scalar)
-            return add(entry.value, fmt::format("expected a single value for {}, found {}",
-                                                entry.key, show(entry.value)));
+            return add(entry.value,
+                       fmt::format("expected a single value for {}, found {}{}", entry.key,
+                                   show(entry.value), foreign_sign_hint(entry.key)));
         const auto value = normalize_setting(role, entry.key, entry.value.scalar);
         if (value) return;
         const core::ConfigKey* key = core::find_config(role, entry.key);
@@ -274,12 +287,15 @@ private:
     }
 
     Diagnostics& diagnostics_;
+    bool has_read_all_ = true;
 };
 
 }  // namespace
 
-void validate(const Node& node, const Shape& shape, Diagnostics& diagnostics) {
-    Validator(diagnostics).check(node, shape);
+bool validate(const Node& node, const Shape& shape, Diagnostics& diagnostics) {
+    Validator validator(diagnostics);
+    validator.check(node, shape);
+    return validator.has_read_all();
 }
 
 std::optional<core::ConfigRole> settings_of(Names names) {
@@ -291,6 +307,8 @@ std::optional<core::ConfigRole> settings_of(Names names) {
         default: return std::nullopt;
     }
 }
+
+namespace {
 
 std::string_view synonym(std::string_view key, const Shape& shape) {
     using Synonym = std::pair<std::string_view, std::string_view>;
@@ -341,7 +359,17 @@ std::string_view meant_key(std::string_view key, const Shape& shape) {
     return nearest(key, known);
 }
 
+}  // namespace
+
 std::string unknown_key(std::string_view key, const Shape& shape) {
+    if (const std::string hint = foreign_sign_hint(key); !hint.empty())
+        return fmt::format("unknown key \"{}\" in {}{}", shorten(key), first_of(shape.what), hint);
+    for (const Key& inner : shape.keys)
+        if (const auto role = inner.pending ? std::nullopt : settings_of(inner.shape->names);
+            role && is_known_setting(*role, key))
+            return fmt::format(
+                "unknown key \"{}\" in {}: it is a {} setting, so it belongs in \"{}\"", key,
+                first_of(shape.what), core::to_string(*role), inner.name);
     const std::string_view meant = meant_key(key, shape);
     const std::string question =
         meant.empty() ? std::string{} : fmt::format(", did you mean \"{}\"?", meant);

@@ -10,17 +10,15 @@
 
 namespace brokerscope::sim::scenario {
 
-/// Judges `node` against `shape`, and all below it.
-void validate(const Node& node, const Shape& shape, Diagnostics& diagnostics);
+/// Judges `node` against `shape`, and all below it. Returns whether every part could be read: no
+/// key is unknown, and no value stands where a map or a list belongs, or the reverse.
+bool validate(const Node& node, const Shape& shape, Diagnostics& diagnostics);
 
 /// The role whose settings stand in a map with these names; nothing if it holds none.
 std::optional<core::ConfigRole> settings_of(Names names);
 
 /// The message for a key that `shape` does not have.
 std::string unknown_key(std::string_view key, const Shape& shape);
-/// The key of `shape` that is meant by `key`: by another word for it, or misspelt; may be empty.
-std::string_view meant_key(std::string_view key, const Shape& shape);
-std::string_view synonym(std::string_view key, const Shape& shape);
 
 /// What may stand beside the fields of an event: the names of `node`, `record` and `offset`, as far
 /// as they mean something for this kind, and of its fields.

@@ -4,11 +4,11 @@
 #include "sim/scenario/config_files/config_file.h"
 #include "sim/scenario/config_files/text.h"
 #include "sim/scenario/format/forms.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/settings/setting_catalog.h"
 #include "sim/scenario/settings/tool_output.h"
 #include "sim/scenario/yaml/document_walk.h"
-#include "sim/scenario/yaml/encoding.h"
 #include "sim/scenario/yaml/yaml_text.h"
 
 #include <fmt/format.h>
@@ -151,7 +151,7 @@ private:
         const auto number = key.starts_with("line ") ? parse_integer(key.substr(5)) : std::nullopt;
         if (!number) return includes_.ignored.push_back({name_.place, key});
         const Place place{static_cast<std::int32_t>(*number), 1, source_};
-        std::istringstream lines(decode_text(read_input_file(file_.path).value_or("")).text);
+        std::istringstream lines(decode_text(read_input_file(file_.path).value_or("")));
         std::string line;
         for (std::int32_t i = 0; i < place.line; ++i) std::getline(lines, line);
         line.erase(0, line.find_first_not_of(" \t"));
@@ -411,7 +411,7 @@ std::optional<std::string> Includes::scenario_around(std::string_view bytes) {
 }
 
 std::optional<std::string> mistaken_config_file(std::string_view path, std::string_view bytes) {
-    const std::string text = "\n" + decode_text(bytes).text;
+    const std::string text = "\n" + decode_text(bytes);
     for (const std::string_view key : {"\nscenario", "\"scenario\"", "\ncluster:", "\nclients:"})
         if (text.contains(key)) return std::nullopt;
     const bool is_audited = files::parse_config_file(path, bytes).has_value();

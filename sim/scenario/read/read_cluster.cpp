@@ -1,11 +1,11 @@
 #include "core/config/broker_config.h"
+#include "sim/scenario/input/scalar_source.h"
 #include "sim/scenario/read/limits.h"
 #include "sim/scenario/read/read_controllers.h"
 #include "sim/scenario/read/readers.h"
 #include "sim/scenario/settings/role_settings.h"
 #include "sim/scenario/settings/settings.h"
 #include "sim/scenario/transactions.h"
-#include "sim/scenario/yaml/scalar_source.h"
 
 #include <fmt/format.h>
 

@@ -36,26 +36,16 @@ std::int64_t unit_of(ConfigType type) {
 std::expected<std::string, std::string> in_kafkas_words(const core::ConfigKey& key,
                                                         std::string_view name,
                                                         std::string_view text) {
-    const auto write = [&](Form form) {
-        const std::string right = respelled(text, form);
-        return right.empty() ? right : fmt::format(": write {}", right);
-    };
     if (key.type == ConfigType::boolean) {
         if (const auto truth = parse_boolean(text)) return *truth ? "true" : "false";
-        return std::unexpected(fmt::format("{}: \"{}\" is neither true nor false{}", name, text,
-                                           write(Form::boolean)));
+        return std::unexpected(fmt::format("{}: \"{}\" is neither true nor false", name, text));
     }
     if (parse_integer(text)) return std::string(text);
-    if (key.type != ConfigType::choice && key.type != ConfigType::text)
-        if (const std::string hint = write(Form::integer); !hint.empty())
-            return std::unexpected(
-                fmt::format("{}: \"{}\" is not {}{}", name, text, describe(Form::integer), hint));
     if (const std::int64_t unit = unit_of(key.type)) {
         const auto span = parse_duration(text);
         if (!span)
-            return std::unexpected(fmt::format("{}: \"{}\" is neither an integer nor {}{}", name,
-                                               text, describe(Form::duration),
-                                               write(Form::duration)));
+            return std::unexpected(fmt::format("{}: \"{}\" is neither an integer nor {}", name,
+                                               text, describe(Form::duration)));
         if (span->ns % unit != 0)
             return std::unexpected(
                 fmt::format("{}: {} is not a multiple of {}, the unit of this setting", name, text,
@@ -64,8 +54,8 @@ std::expected<std::string, std::string> in_kafkas_words(const core::ConfigKey& k
     }
     if (key.type == ConfigType::bytes) {
         if (const auto bytes = parse_size(text)) return fmt::format("{}", *bytes);
-        return std::unexpected(fmt::format("{}: \"{}\" is neither an integer nor {}{}", name, text,
-                                           describe(Form::size), write(Form::size)));
+        return std::unexpected(fmt::format("{}: \"{}\" is neither an integer nor {}", name, text,
+                                           describe(Form::size)));
     }
     return key.type == ConfigType::choice ? core::parsed_value(key, text) : std::string(text);
 }

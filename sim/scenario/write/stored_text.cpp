@@ -1,9 +1,9 @@
 #include "sim/scenario/write/stored_text.h"
 
+#include "sim/scenario/input/encoding.h"
+#include "sim/scenario/input/scalar_source.h"
 #include "sim/scenario/read/includes.h"
 #include "sim/scenario/settings/secrets.h"
-#include "sim/scenario/yaml/encoding.h"
-#include "sim/scenario/yaml/scalar_source.h"
 #include "sim/scenario/yaml/set_path.h"
 #include "sim/scenario/yaml/yaml_text.h"
 
@@ -74,7 +74,7 @@ std::string text_to_store(std::string_view text, std::string_view file) {
     Node* const lesson = document->find("lesson");
     const bool had_lab = lesson != nullptr && remove_lab_solutions(*lesson);
     // A setting that is commented out is a secret too.
-    const std::string decoded = decode_text(text).text;
+    const std::string decoded = decode_text(text);
     if (!had_includes && !had_secrets && !had_lab && without_secrets(decoded) == decoded)
         return std::string(text);
     std::string stored;

@@ -1,34 +1,6 @@
 #include "sim/scenario/yaml/utf8.h"
 
-#include "core/base/printable.h"
-
 namespace brokerscope::sim::scenario {
-
-TextProblem find_text_problem(std::string_view text) {
-    TextProblem at;
-    while (at.position < text.size()) {
-        at.byte = static_cast<unsigned char>(text[at.position]);
-        const std::size_t length = core::utf8_character_length(text.substr(at.position));
-        if (length == 0) {
-            at.kind = TextProblem::Kind::encoding;
-            return at;
-        }
-        const bool allowed = at.byte == '\t' || at.byte == '\n' || at.byte == '\r';
-        // DEL passes, because JSON writers do not escape it.
-        if (at.byte < 0x20 && !allowed) {
-            at.kind = TextProblem::Kind::control;
-            return at;
-        }
-        at.position += length;
-        if (at.byte == '\n') {
-            ++at.line;
-            at.column = 1;
-        } else {
-            ++at.column;
-        }
-    }
-    return at;
-}
 
 std::size_t count_characters(std::string_view text) {
     std::size_t count = 0;

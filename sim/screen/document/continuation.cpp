@@ -1,9 +1,9 @@
 #include "sim/screen/document/continuation.h"
 
 #include "core/base/assert.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/write/writer.h"
-#include "sim/scenario/yaml/encoding.h"
 #include "sim/screen/document/saved_moment.h"
 
 #include <fmt/format.h>
@@ -74,7 +74,7 @@ std::string with_moment(std::string text, const Recording& run, core::Instant ti
 }
 
 std::optional<Continuation> parse_continuation(std::string_view file) {
-    Continuation read{scenario::decode_text(file).text, {}};
+    Continuation read{scenario::decode_text(file), {}};
     const std::size_t start = read.text.rfind(continuation_marker);
     if (start == std::string::npos) return std::nullopt;
     const std::string line = read.text.substr(start, read.text.find('\n', start + 1) - start);

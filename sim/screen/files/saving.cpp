@@ -3,9 +3,9 @@
 #include "sim/judge/trace/files/trace_file.h"
 #include "sim/judge/trace/files/whole_file.h"
 #include "sim/language/speech.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/load.h"
-#include "sim/scenario/yaml/encoding.h"
 
 #include <cctype>
 #include <filesystem>
@@ -18,8 +18,7 @@ constexpr std::size_t scenario_bytes_max = std::size_t{16} << 20;
 
 bool loads_as_scenario(const std::string& bytes, const std::string& path) {
     // Every scenario has this key. Parsing is slow, and the progress file is saved at each step.
-    return scenario::decode_text(bytes).text.contains("scenario") &&
-           scenario::load(bytes, path, {});
+    return scenario::decode_text(bytes).contains("scenario") && scenario::load(bytes, path, {});
 }
 
 bool has_yaml_extension(std::string path) {

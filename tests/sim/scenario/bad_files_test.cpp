@@ -28,8 +28,7 @@ const std::vector<Mistake> words_and_keys = {
       "coordinator controls it; remove it"}},
     {"scenario: small",
      "scenario: Not_Kebab",
-     {"f:1:11: \"Not_Kebab\" is not a name of lowercase letters, digits and dashes: write "
-      "not-kebab"}},
+     {"f:1:11: \"Not_Kebab\" is not a name of lowercase letters, digits and dashes"}},
     {"title: {en: Small, zh: 小}\n", "", {"f:1:1: a scenario needs \"title\""}},
     {"cluster:",
      "cluster_:",
@@ -41,9 +40,7 @@ const std::vector<Mistake> words_and_keys = {
       "add brokers"}},
     {"  brokers: 3",
      "  brokers: [1, 2]",
-     {"f:4:13: expected a broker, found \"1\"", "f:4:16: expected a broker, found \"2\"",
-      "f:6:49: the replication factor 3 of orders exceeds the number of brokers (2); lower it or "
-      "add brokers"}},
+     {"f:4:13: expected a broker, found \"1\"", "f:4:16: expected a broker, found \"2\""}},
     {"  brokers: 3",
      "  brokers: 3\n  controllers: {combined: 5}",
      {"f:5:16: 5 combined controllers need as many brokers, but there are 3; add brokers or use "
@@ -105,8 +102,7 @@ const std::vector<Mistake> words_and_keys = {
     {"faults:",
      "services:\n  stock: {rate: fast, queu: 3}\n  shop: {}\nfaults:",
      {"f:16:17: \"fast\" is not a rate such as 100/s",
-      "f:16:23: unknown key \"queu\" in a service, did you mean \"queue\"?",
-      "f:17:3: \"shop\" is the name of another node; choose another name"}},
+      "f:16:23: unknown key \"queu\" in a service, did you mean \"queue\"?"}},
     {", effect: charge}\nfaults",
      ", on.error: park, effect: charge}\nfaults",
      {"f:14:73: the error policy: expected retry, skip, park-key, stop, release, reject or a map, "
@@ -133,10 +129,8 @@ const std::vector<Mistake> words_and_keys = {
      {"f:14:71: \"commit\" requires a \"group.id\" in the consumer settings"}},
     {", effect: charge}\nfaults",
      ", commit: {when: afterwards, evry: poll}, effect: charge}\nfaults",
-     {"f:14:71: \"commit\" requires a \"group.id\" in the consumer settings",
-      "f:14:78: the commit mode: expected one of after, before, stored, with-output, "
-      "in-transaction, auto, never, "
-      "found \"afterwards\"",
+     {"f:14:78: the commit mode: expected one of after, before, stored, with-output, "
+      "in-transaction, auto, never, found \"afterwards\"",
       "f:14:90: unknown key \"evry\" in a commit, did you mean \"every\"?"}},
     {"  billing:",
      "    database: {ordres: {rollback: [shopp/1]}}\n  billing:",
@@ -157,7 +151,7 @@ const std::vector<Mistake> words_and_keys = {
      "expect:\n  compare: [{metric: produce.troughput, variant: slwo, at.least: 5}]",
      {"f:21:22: unknown metric \"produce.troughput\", did you mean \"produce.throughput\"?",
       "f:21:50: there is no variant \"slwo\", did you mean \"slow\"?",
-      "f:21:66: \"5\" is not a factor such as 5x or 1.5x: write 5x"}},
+      "f:21:66: \"5\" is not a factor such as 5x or 1.5x"}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  compare: [{metric: disk.seeks, variant: story}]",
      {"f:21:13: a comparison needs \"at.least\" or \"at.most\", such as at.least: 5x",
@@ -202,9 +196,14 @@ const std::vector<Mistake> faults = {
      {"f:18:17: there is no node \"broker-4\", did you mean \"broker-1\"?"}},
     {fault,
      "    at: 1s\n    do: {crash: follower(orders/0, 3)}\n",
-     {"f:18:17: inside {} or [], a value that contains a comma needs quotes: write "
-      "\"follower(orders/0, 3)\"",
-      "f:18:17: orders/0 has no follower 3: its replication factor is 3"}},
+     {"f:18:17: \"follower(orders/0\" is not a node such as broker-1 or leader(orders/0): inside "
+      "{} or [], a value that contains a comma needs quotes",
+      "f:18:36: there is no action \"3)\". The actions are lose, delay, hold, answer, cut, "
+      "partition, one-way, isolate, slow, crash, power-loss, pause, shutdown, start, elect, "
+      "disk.flush, disk.full, wipe, disk.slow, disk.error, disk.stall, disk.lose-write, "
+      "disk.misdirect, disk.corrupt, crash-at, cpu.slow, clock.skew, clock.drift, clock.forward, "
+      "heal, scale, create-topic, delete-topic, add-partitions, delete-records, reset-offsets, "
+      "expire, set-quota, send, one.of, set-config, reassign"}},
     {fault,
      "    at: 1s\n    do: {crash: \"follower(orders/0, 3)\"}\n",
      {"f:18:17: orders/0 has no follower 3: its replication factor is 3"}},
@@ -220,8 +219,7 @@ const std::vector<Mistake> faults = {
      {"f:18:26: there is no client \"biling\", did you mean \"billing\"?"}},
     {fault,
      "    at: 1s\n    do: {create-topic: {topic: orders, partition: 3}}\n",
-     {"f:18:32: topic \"orders\" already exists; choose another name",
-      "f:18:40: unknown key \"partition\" in a new topic, did you mean \"partitions\"?"}},
+     {"f:18:40: unknown key \"partition\" in a new topic, did you mean \"partitions\"?"}},
     {fault,
      "    at: 1s\n    do: {delete-topic: order}\n",
      {"f:18:24: there is no topic \"order\", did you mean \"orders\"?"}},

@@ -25,11 +25,10 @@ TEST(Document, a_byte_order_mark_is_allowed) {
 
 TEST(Document, binary_and_other_encodings_are_refused_with_their_place) {
     EXPECT_THAT(errors_in(std::string("a: 1\nb: \0", 9)),
-                ElementsAre("f:2:4: found a control character (0x00); a scenario must be a text "
-                            "file. In a value, write it as \\x00 inside double quotes"));
-    EXPECT_THAT(
-        errors_in("a: caf\xe9\n"),
-        ElementsAre("f:1:7: invalid UTF-8 (byte 0xe9 at position 6); save the file as UTF-8"));
+                ElementsAre("f:2:4: found a control character (0x00); in a value, write it as "
+                            "\\x00 inside double quotes"));
+    EXPECT_THAT(errors_in("a: \xb6\n"),
+                ElementsAre("f:1:4: invalid UTF-8; save the file as UTF-8"));
     EXPECT_THAT(errors_in("a: \xed\xa0\x80\n"), SizeIs(1));  // a surrogate
     EXPECT_THAT(errors_in("a: \xc0\xaf\n"), SizeIs(1));      // an overlong form
     EXPECT_THAT(errors_in("\xff\xfe"
@@ -86,10 +85,8 @@ TEST(Document, anchors_that_explode_are_counted_and_not_expanded) {
         for (int j = 0; j < 9; ++j) text += ", " + before;
         text += "]\n";
     }
-    EXPECT_THAT(
-        errors_in(text),
-        ElementsAre(
-            "f:1:1: the document exceeds the limit of 10 MiB when its anchors are expanded"));
+    EXPECT_THAT(errors_in(text),
+                ElementsAre("f:7:10: the file is too large: its aliases copy more than 10 MiB"));
 }
 
 TEST(Document, anchors_may_not_nest_too_deeply_either) {
@@ -128,6 +125,45 @@ TEST(Document, an_anchor_saves_typing) {
                                "    do: &crash {crash: leader(orders/0)}\n    for: 2s\n"
                                "  - at: 5s\n    do: *crash\n")),
                 SizeIs(0));
+}
+
+TEST(Document, a_merge_key_adds_the_entries_that_the_map_lacks) {
+    const std::string orders = "{partitions: 2, replication.factor: 3}";
+    const auto merged = load(with(orders, "&a " + orders +
+                                              "\n    refunds: &b {partitions: 5, <<: *a}"
+                                              "\n    returns: {<<: [*b, *a]}"),
+                             "f");
+    ASSERT_TRUE(merged) << merged.error().lines().front();
+    const std::string five = ": {partitions: 5, replication.factor: 3}";
+    EXPECT_EQ(*merged,
+              *load(with(orders, orders + "\n    refunds" + five + "\n    returns" + five), "f"));
+    EXPECT_THAT(errors_in("a: {<<: 1}"),
+                ElementsAre("f:1:9: a merge key (<<) needs a map, or a list of maps"));
+}
+
+TEST(Document, json_has_escaped_emoji_tabs_and_places) {
+    const auto json = [](const std::string& cluster) {
+        return "{\"scenario\":\"a\",\"title\":\"\\ud83d\\udce6\",\n\t\"expect\":{},\"cluster\":" +
+               cluster + ",\"clients\":{}}";
+    };
+    const auto loaded = load(json("{\"brokers\":2}"), "f");
+    ASSERT_TRUE(loaded) << loaded.error().lines().front();
+    EXPECT_EQ(loaded->title.in("en"), "📦");
+    EXPECT_THAT(errors_in(json("{\"brokers\": 2.5\n}")),
+                ElementsAre("f:2:36: \"2.5\" is not an integer"));
+    EXPECT_THAT(errors_in(json("{\"brokers\" 2}")),
+                ElementsAre("f:2:35: invalid JSON: unexpected number literal"));
+}
+
+TEST(Document, tabs_may_stand_wherever_they_indent_no_value) {
+    EXPECT_EQ(*load(with("  brokers: 3\n", "\t# three\n \t\n  brokers:\t3\t\n"), "f"),
+              *load(good_file, "f"));
+}
+
+TEST(Document, a_stored_text_opens_with_what_earlier_releases_accepted) {
+    Diagnostics diagnostics({"f"});
+    const auto stored = parse_stored_document("# \x7f\na: 'text\nb: 2\n", diagnostics);
+    EXPECT_EQ(stored.value_or(Node{}).entries.at(0).value.scalar, "text b: 2 ");
 }
 
 }  // namespace

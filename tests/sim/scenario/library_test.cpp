@@ -3,7 +3,6 @@
 #include "sim/scenario/format/schema.h"
 #include "sim/scenario/load_variants.h"
 #include "sim/scenario/write/writer.h"
-#include "sim/scenario/yaml/yaml_mistake.h"
 #include "tests/sim/scenario/files.h"
 #include "tests/support/paths.h"
 
@@ -53,17 +52,6 @@ TEST(Library, every_file_and_variant_is_good) {
             EXPECT_EQ(variant.title.by_language.size(), 2u) << story->id << " " << variant.name;
             EXPECT_TRUE(load_file(file.string(), {.variant = variant.name}));
         }
-    }
-}
-
-// What looks for mistakes is asked only when a parser has refused a text; it must not see one where
-// there is none, or it would hide the real one behind it.
-TEST(Library, has_no_mistake_that_people_make) {
-    for (const auto& file : library()) {
-        std::ifstream in(file);
-        const std::string text((std::istreambuf_iterator<char>(in)), {});
-        const auto mistake = find_yaml_mistake(text);
-        EXPECT_FALSE(mistake) << file << " " << mistake->position << ": " << mistake->message;
     }
 }
 

@@ -28,9 +28,6 @@ TEST(Remedies, name_what_to_write) {
         {"clients.shop.producer.message.timeout.ms=1", "double quotes: \"message.timeout.ms\")"},
         {"clients.shop.producer={message.max.bytes: 1}", "write \"max.request.size\""},
         {"clients.billing.consumer={fetch.wait.max.ms: 1}", "write \"fetch.max.wait.ms\""},
-        {"clients.shop.producer={retries: 1_000}", "write 1000"},
-        {"clients.shop.producer={linger.ms: 1e3}", "write 1000"},
-        {"clients.shop.producer={batch.size: \"16,384\"}", "write 16384"},
     };
     for (const auto& [set, remedy] : cases)
         EXPECT_THAT(errors_with(set), ElementsAre(EndsWith(remedy))) << set;
@@ -42,10 +39,10 @@ TEST(Remedies, give_the_longest_group_id) {
     EXPECT_THAT(errors_with(set + "g"), ElementsAre(HasSubstr("at most 32767 bytes")));
 }
 
-TEST(Remedies, convert_bits_to_bytes) {
+TEST(Remedies, bits_are_not_taken_for_bytes) {
     for (const std::string bits : {"10Mb/s", "10Mbps", "10 Mbit/s", "10000kb/s"})
         EXPECT_THAT(errors_with("cluster.network.bandwidth=" + bits),
-                    ElementsAre(HasSubstr(": write 1250KB/s (")));
+                    ElementsAre(HasSubstr("is not a bandwidth such as 10MB/s")));
 }
 
 TEST(Remedies, show_how_to_write_a_json_payload) {

@@ -43,13 +43,14 @@ std::string with_line_ends(std::string_view text, std::string_view end) {
     return made;
 }
 
-TEST(SavedFile, is_read_in_every_form_that_it_marks) {
+TEST(SavedFile, is_read_in_every_usual_form) {
     const auto plain = load(good_file, "f");
     ASSERT_TRUE(plain);
     const std::pair<const char*, std::string> forms[] = {
         {"UTF-8 with a mark", "\xef\xbb\xbf" + std::string(good_file)},
         {"UTF-16, little end first", as_utf16(good_file, false)},
         {"UTF-16, big end first", as_utf16(good_file, true)},
+        {"UTF-16 without a mark", as_utf16(good_file, false).substr(2)},
         {"Windows", with_line_ends(good_file, "\r\n")},
         {"an old Mac", with_line_ends(good_file, "\r")},
         {"Windows, UTF-16", as_utf16(with_line_ends(good_file, "\r\n"), false)},
@@ -70,19 +71,12 @@ TEST(SavedFile, has_its_mistakes_at_the_same_place_in_every_form) {
     EXPECT_EQ(errors_in(with_line_ends(wrong, "\r\n")), errors);
 }
 
-TEST(SavedFile, in_an_encoding_without_a_mark_is_to_be_saved_as_utf_8) {
+TEST(SavedFile, in_a_legacy_encoding_is_to_be_saved_as_utf_8) {
     // 订单 in GB18030, é in Latin-1.
-    EXPECT_THAT(
-        errors_in(with("小", "\xb6\xa9\xb5\xa5")),
-        ElementsAre("f:2:24: invalid UTF-8 (byte 0xb6 at position 39); save the file as UTF-8"));
-    EXPECT_THAT(
-        errors_in(with("Small", "Caf\xe9")),
-        ElementsAre("f:2:16: invalid UTF-8 (byte 0xe9 at position 31); save the file as UTF-8"));
-    EXPECT_THAT(
-        errors_in(as_utf16(good_file, false).substr(2)),
-        ElementsAre("f:1:2: the file is UTF-16 without a byte order mark; save it as UTF-8"));
-    EXPECT_THAT(errors_in(as_utf16(good_file, false) + "x"),
-                ElementsAre(HasSubstr("invalid UTF-16 character; save the file as UTF-8")));
+    EXPECT_THAT(errors_in(with("小", "\xb6\xa9\xb5\xa5")),
+                ElementsAre("f:2:24: invalid UTF-8; save the file as UTF-8"));
+    for (const std::string& bytes : {with("Small", "Caf\xe9"), as_utf16(good_file, false) + "x"})
+        EXPECT_THAT(errors_in(bytes), ElementsAre(HasSubstr("save the file as UTF-8")));
 }
 
 TEST(SavedFile, has_values_as_people_type_them) {

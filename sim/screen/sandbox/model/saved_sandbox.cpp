@@ -1,8 +1,8 @@
 #include "sim/screen/sandbox/model/saved_sandbox.h"
 
 #include "core/base/hash.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/yaml/document.h"
-#include "sim/scenario/yaml/encoding.h"
 #include "sim/screen/sandbox/model/script_json.h"
 
 #include <fmt/format.h>
@@ -42,7 +42,7 @@ std::string saved_text(const SavedSandbox& sandbox) {
 }
 
 std::optional<SavedSandbox> parse_saved(std::string_view file) {
-    const std::string text = scenario::decode_text(file).text;
+    const std::string text = scenario::decode_text(file);
     const std::size_t start = text.rfind(fmt::format("\n{}", script_marker));
     if (start == std::string::npos) return std::nullopt;
     std::istringstream fields(text.substr(start + 1 + script_marker.size()));

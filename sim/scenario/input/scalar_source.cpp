@@ -1,4 +1,4 @@
-#include "sim/scenario/yaml/scalar_source.h"
+#include "sim/scenario/input/scalar_source.h"
 
 #include "core/base/printable.h"
 
@@ -78,19 +78,6 @@ bool is_unclosed_quote(std::string_view text, std::size_t start, std::size_t out
         at += length;
     }
     return true;
-}
-
-std::string with_utf8_escapes(std::string_view value) {
-    std::string repaired;
-    repaired.reserve(value.size());
-    while (!value.empty()) {
-        const std::size_t length = core::utf8_character_length(value);
-        if (length == 0) repaired += '\xc2';  // the lead byte of U+0080 to U+00BF
-        const std::size_t taken = std::max<std::size_t>(length, 1);
-        repaired += value.substr(0, taken);
-        value.remove_prefix(taken);
-    }
-    return repaired;
 }
 
 // Walks the source and the value side by side. Apart from white space they hold the same

@@ -1,6 +1,6 @@
 #pragma once
-// What a YAML scalar looks like in the source text. yaml-cpp reports only the decoded value, which
-// shows neither a missing closing quote nor which spaces stand for line breaks.
+// What a YAML scalar looks like in the source text. The parser reports only the decoded value,
+// which shows neither a missing closing quote nor which spaces stand for line breaks.
 
 #include <cstddef>
 #include <string>
@@ -16,9 +16,6 @@ std::size_t scalar_start(std::string_view text, std::size_t node_position);
 /// into the next entry of its map or list, whose entries start in `outer_column`: a later quote in
 /// the file does not count as closing it.
 bool is_unclosed_quote(std::string_view text, std::size_t start, std::size_t outer_column);
-
-/// `value` as valid UTF-8. yaml-cpp 0.8 and older decode `\N` and `\_` to single Latin-1 bytes.
-std::string with_utf8_escapes(std::string_view value);
 
 /// The positions in `value` of the spaces that replace a line break of the scalar at `start`.
 std::vector<std::size_t> find_folds(std::string_view text, std::size_t start,
