@@ -3,18 +3,23 @@ stages.sh wrote. Exits with 1 unless every stage finished and passed."""
 
 from __future__ import annotations
 
+import re
 import sys
 from pathlib import Path
 from typing import NamedTuple
 from xml.etree import ElementTree
 
 SLOWEST = 20
+# Where pytest, GoogleTest and the browser tests start to say what went wrong.
+CAUSE = re.compile(r"^(E  |FAILED |.*: Failure$)", re.MULTILINE)
+CAUSE_LINES = 8
 
 
 class Test(NamedTuple):
     seconds: float
     name: str
     result: str
+    output: str
 
 
 def read_test(case: ElementTree.Element) -> Test:
@@ -25,7 +30,15 @@ def read_test(case: ElementTree.Element) -> Test:
         result = "passed"
     elif is_skipped or case.get("status") == "disabled":
         result = "skipped"
-    return Test(float(case.get("time", "0")), case.get("name", ""), result)
+    output = case.findtext("system-out", "")
+    return Test(float(case.get("time", "0")), case.get("name", ""), result, output)
+
+
+def print_cause(output: str) -> None:
+    """The whole output is far above, among that of thousands of other tests."""
+    if found := CAUSE.search(output):
+        for line in output[found.start() :].splitlines()[:CAUSE_LINES]:
+            print(f"    {line[:200]}")
 
 
 def minutes(seconds: float) -> str:
@@ -58,6 +71,7 @@ def main() -> int:
     for test in tests:
         if test.result != "passed":
             print(f"{test.result}: {test.name}")
+            print_cause(test.output)
     results = [test.result for test in tests]
     if tests:
         print(", ".join(f"{results.count(one)} {one}" for one in ("passed", "failed", "skipped")))
