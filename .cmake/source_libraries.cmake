@@ -36,6 +36,8 @@ source_library(fmt ALIAS fmt::fmt SOURCES fmtlib/src/format.cc HEADERS fmtlib/in
 source_library(yaml SOURCES libyaml/src/*.c EXCLUDE "/(dumper|emitter|loader|writer).c$" HEADERS libyaml/include
     DEFINITIONS YAML_VERSION_STRING=0 YAML_VERSION_MAJOR=0 YAML_VERSION_MINOR=0 YAML_VERSION_PATCH=0)
 source_library(pugixml SOURCES pugixml/src/pugixml.cpp HEADERS pugixml/src DEFINITIONS PUGIXML_NO_XPATH)
+source_library(utf8proc SOURCES utf8proc/utf8proc.c HEADERS utf8proc)
+target_compile_definitions(utf8proc INTERFACE UTF8PROC_STATIC PRIVATE UTF8PROC_STATIC)
 source_library(zlib ALIAS ZLIB::ZLIB SOURCES zlib/*.c EXCLUDE /gz[a-z]*.c$ HEADERS zlib)
 if(APPLE)  # zlib 1.2 mistakes it for classic Mac OS, and would define this name as NULL
     target_compile_definitions(zlib PRIVATE fdopen=fdopen)

@@ -10,7 +10,7 @@ set -euo pipefail
 source "$(dirname "$0")/../.ci/toolchain.sh"
 tools=$1
 emscripten_version=4.0.9
-libraries=(fmtlib libyaml libzstd lz4 pugixml re2 snappy sqlite3 zlib)
+libraries=(fmtlib libyaml libzstd lz4 pugixml re2 snappy sqlite3 utf8proc zlib)
 
 # apt gets its own lists here, so the system needs no deb-src entry and stays as it is.
 fetch_sources() {

@@ -5,4 +5,4 @@ brokerscope_library(sim/lessons/play
     DEPENDS sim/picture/stage sim/lessons/challenge sim/lessons/model sim/screen/actions
             sim/picture/scene sim/tell/report sim/screen/playback sim/judge/view sim/scenario core/base
             sim/platform
-    LIBRARIES fmt::fmt)
+    LIBRARIES fmt::fmt utf8proc)

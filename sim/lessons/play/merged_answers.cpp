@@ -5,9 +5,11 @@
 #include "sim/lessons/play/progress_file.h"
 #include "sim/lessons/play/progress_json.h"
 
-#include <fmt/format.h>
+#include <utf8proc.h>
 
 #include <algorithm>
+#include <cstdlib>
+#include <memory>
 
 namespace brokerscope::sim::lesson {
 
@@ -24,40 +26,6 @@ void merge_step(StepRecord& own, const StepRecord& other) {
     merged.hints = std::max(own.hints, other.hints);
     merged.attempts = std::max(own.attempts, other.attempts);
     own = std::move(merged);
-}
-
-/// Removes the first character. A byte that starts none counts as one.
-char32_t take_character(std::string_view& text) {
-    const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-    std::size_t length = byte(0) >= 0xF0 ? 4 : byte(0) >= 0xE0 ? 3 : byte(0) >= 0xC0 ? 2 : 1;
-    if (length > text.size()) length = 1;
-    char32_t character = length == 1 ? byte(0) : byte(0) & (0xFFU >> (length + 1));
-    for (std::size_t i = 1; i < length; ++i) character = (character << 6) | (byte(i) & 0x3FU);
-    text.remove_prefix(length);
-    return character;
-}
-
-/// Latin, Greek and Cyrillic, as in Unicode's CaseFolding.txt.
-char32_t in_lower_case(char32_t c) {
-    const auto is_in = [&](char32_t first, char32_t last) { return first <= c && c <= last; };
-    if (is_in(U'A', U'Z') || (is_in(0xC0, 0xDE) && c != 0xD7) || is_in(0x391, 0x3AB) ||
-        is_in(0x410, 0x42F))
-        return c + 0x20;
-    if (is_in(0x400, 0x40F)) return c + 0x50;
-    if (is_in(0x100, 0x12F) || is_in(0x132, 0x137) || is_in(0x14A, 0x177)) return c | 1U;
-    if (is_in(0x139, 0x148) || is_in(0x179, 0x17E)) return c + (c & 1U);
-    return c == 0x3C2 ? 0x3C3 : c;
-}
-
-/// The letters of Latin-1 as a letter and a combining accent, as macOS writes them.
-std::u32string decomposed(char32_t c) {
-    constexpr std::u32string_view letters = U"aaaaaa?ceeeeiiii?nooooo??uuuuy?y";
-    constexpr std::u32string_view accents =
-        U"\u0300\u0301\u0302\u0303\u0308\u030A?\u0327\u0300\u0301\u0302\u0308\u0300\u0301\u0302"
-        U"\u0308?\u0303\u0300\u0301\u0302\u0303\u0308??\u0300\u0301\u0302\u0308\u0301?\u0308";
-    static_assert(letters.size() == 32 && accents.size() == 32);
-    if (c < 0xE0 || c > 0xFF || letters[c - 0xE0] == U'?') return {c};
-    return {letters[c - 0xE0], accents[c - 0xE0]};
 }
 
 /// A merge of two students' answers cannot be undone, so a doubt counts as two.
@@ -106,17 +74,13 @@ std::expected<Progress, std::string> with_saved_answers(Progress own, std::strin
 }
 
 std::string comparable_student_id(std::string_view typed) {
-    std::string id;
-    while (!typed.empty()) {
-        char32_t c = take_character(typed);
-        if (c == 0xFEFF || (c >= 0x200B && c <= 0x200F)) continue;
-        if (c == 0xA0 || c == 0x3000) c = U' ';
-        if (c >= 0xFF01 && c <= 0xFF5E) c -= 0xFF01 - U'!';
-        for (const char32_t part : decomposed(in_lower_case(c)))
-            id += part < 0x80 ? std::string(1, static_cast<char>(part))
-                              : fmt::format("\\u{:04x}", static_cast<std::uint32_t>(part));
-    }
-    return normal_student_id(id);
+    const std::string text(typed);
+    const std::unique_ptr<char, decltype(&std::free)> folded(
+        reinterpret_cast<char*>(
+            utf8proc_NFKC_Casefold(reinterpret_cast<const utf8proc_uint8_t*>(text.c_str()))),
+        &std::free);
+    // It is null for text that is not UTF-8.
+    return normal_student_id(folded ? folded.get() : typed);
 }
 
 }  // namespace brokerscope::sim::lesson

@@ -80,6 +80,15 @@ TEST(SavedAnswers, add_to_those_of_the_device_and_replace_none) {
     EXPECT_FALSE(with_saved_answers({.name = "Ben"}, phone.to_json(), "en"));
 }
 
+TEST(StudentIds, are_the_same_in_every_script_however_they_are_typed) {
+    for (const auto& [one, other] : {std::pair("Nguy\u1EC5n", "NGUYE\u0302\u0303N"),
+                                     {"\uAE40", "\u1100\u1175\u11B7"},
+                                     {"\u0160imon", "s\u030Cimon\u200B"},
+                                     {"Stra\u00DFe", "STRASSE"}})
+        EXPECT_EQ(comparable_student_id(one), comparable_student_id(other)) << one;
+    EXPECT_NE(comparable_student_id("Nguy\u1EC5n"), comparable_student_id("Nguyen"));
+}
+
 /// The lab as later releases might run it: a little earlier, later, faster or slower.
 std::vector<Lesson> with_other_timings(const Lesson& lab) {
     std::vector<Lesson> all;
