@@ -52,7 +52,7 @@ source_library(re2 SOURCES re2/re2/*.cc re2/util/rune.cc re2/util/strutil.cc EXC
 # The first three options are Debian's, and change what a database writes to its disk or returns.
 source_library(sqlite3 ALIAS SQLite3::SQLite3 SOURCES sqlite3/made/sqlite3.c HEADERS sqlite3/made
     DEFINITIONS SQLITE_SECURE_DELETE SQLITE_LIKE_DOESNT_MATCH_BLOBS SQLITE_USE_URI=1
-                $<$<BOOL:${EMSCRIPTEN}>:SQLITE_MUTEX_NOOP> SQLITE_OMIT_LOAD_EXTENSION)
+                $<$<BOOL:${EMSCRIPTEN}>:SQLITE_MUTEX_NOOP> SQLITE_OMIT_JSON SQLITE_OMIT_LOAD_EXTENSION)
 add_library(Threads::Threads INTERFACE IMPORTED)
 
 # Snappy's own build would fill in this header.

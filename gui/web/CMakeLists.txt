@@ -17,7 +17,8 @@ foreach(library sim_pages sim_audit sim_explain sim_search_fault_search
         sim_screen_document sim_screen_search sim_screen_viewer sim_screen_page sim_screen_inspector sim_screen_files sim_screen_results
         sim_screen_course sim_screen_lesson sim_screen_audit sim_scenario_config_files sim_audit_units
         sim_screen_sandbox_model sim_screen_sandbox_controls sim_picture_export sim_tell_report sim_picture_scene
-        core_authorizer sim_judge_guarantee sim_judge_verdict)
+        core_authorizer sim_judge_guarantee sim_judge_verdict sim_scenario sim_scenario_input core_config
+        yaml pugixml re2 sqlite3 utf8proc)
     target_compile_options(${library} PRIVATE -Oz)
 endforeach()
 # These touch every byte of every record. At -Os, a vector of bytes is filled one byte at a time.
