@@ -60,7 +60,9 @@ export class EditPanel {
    */
   show(text: string, title: string): void {
     this.title = title
-    if (!this.element.hidden) void this.settings.refresh()
+    // Otherwise it would open with the values of an earlier text, until the engine has time.
+    if (this.element.hidden) this.settings.clear()
+    else void this.settings.refresh()
     // Its actions or its variant may have changed.
     if (text === this.text) return this.check()
     const keepsTyping = this.hasDraft && this.hasTyped(text)

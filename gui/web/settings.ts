@@ -10,6 +10,10 @@ export class SettingsPanel {
 
   constructor(private readonly app: App, private readonly onChanged: () => void) {}
 
+  clear(): void {
+    this.view.show({ kind: 'column' })
+  }
+
   async refresh(action?: Request): Promise<void> {
     if (action?.do === 'edit-text') return this.app.command({ do: 'document' })
     await this.view.ask(this.app.remote, { do: 'settings', action }).catch(this.app.report)
