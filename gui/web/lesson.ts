@@ -23,6 +23,8 @@ export class LessonPage implements Page {
   ]
 
   private readonly panel = new BlockView('panel', action => void this.app.command(action))
+  /** On a low phone, the question leaves too little room for a picture with many parts. */
+  private readonly enlarger = button('', () => this.enlarge(!this.element.classList.contains('enlarged')), 'enlarger')
   private lesson?: Lesson
   private canStore = true
   /** The one that was last scrolled into view. */
@@ -31,7 +33,14 @@ export class LessonPage implements Page {
   constructor(private readonly app: App) {
     this.stage = new Stage(app)
     this.element = h('main', 'lesson', this.stage.element, this.stage.transport, this.panel.element)
+    this.stage.element.append(this.enlarger)
     this.stage.onState = state => this.take(state)
+  }
+
+  private enlarge(isLarge: boolean): void {
+    this.element.classList.toggle('enlarged', isLarge)
+    this.enlarger.textContent = isLarge ? say('Back to the text') : say('Enlarge')
+    this.element.scrollTop = 0
   }
 
   onKey(event: KeyboardEvent): boolean {
@@ -71,6 +80,7 @@ export class LessonPage implements Page {
   private show(lesson: Lesson): void {
     const { title, student, phase, step } = lesson
     const isNewStep = step !== this.lesson?.step
+    const isNewPhase = phase !== this.lesson?.phase
     this.lesson = lesson
     // They would show the hidden fault of a lab.
     for (const command of this.commands) command.hidden = student !== undefined
@@ -90,7 +100,7 @@ export class LessonPage implements Page {
       student === undefined ? editButton(this.app) : h('span', 'quiet', student || say('No student ID')))
     this.panel.show(lesson.page)
     this.find('[data-id=lessonText]')?.setAttribute('aria-live', 'polite')
-    if (isNewStep) this.element.scrollTop = 0
+    if (isNewStep || (isNewPhase && this.element.classList.contains('enlarged'))) this.enlarge(false)
     const verdict = this.find('[data-id=lessonChallenge]:has(.good, .mistake), .is-answer.good')
     if (verdict?.textContent !== this.verdict) verdict?.scrollIntoView({ block: 'nearest' })
     this.verdict = verdict?.textContent
