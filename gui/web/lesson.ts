@@ -32,14 +32,13 @@ export class LessonPage implements Page {
 
   constructor(private readonly app: App) {
     this.stage = new Stage(app)
-    this.element = h('main', 'lesson', this.stage.element, this.stage.transport, this.panel.element)
-    this.stage.element.append(this.enlarger)
+    this.element = h('main', 'lesson', this.stage.element, this.stage.transport, this.panel.element, this.enlarger)
     this.stage.onState = state => this.take(state)
   }
 
   private enlarge(isLarge: boolean): void {
     this.element.classList.toggle('enlarged', isLarge)
-    this.enlarger.textContent = isLarge ? say('Back to the text') : say('Enlarge')
+    this.enlarger.textContent = isLarge ? say('Smaller') : say('Larger')
     this.element.scrollTop = 0
   }
 

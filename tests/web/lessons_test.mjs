@@ -174,11 +174,11 @@ await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed
   'on a small phone, the picture of a question can be enlarged until the next step': () =>
     site.visit('#lesson=a-broker-fails&step=4', { ...phone, viewport: { width: 375, height: 553 } }, async page => {
       await page.locator('[data-phase=asking] .is-answer').first().waitFor()
-      await tap(button(page, 'Enlarge'))
+      await tap(button(page, 'Larger'))
       await page.waitForFunction(() => document.querySelector('.stage canvas').clientHeight >= 450)
       await shoot(page, 'enlarged')
       await tap(page.locator('[data-id=back]'))
-      await button(page, 'Enlarge').waitFor()
+      await button(page, 'Larger').waitFor()
     }),
 
   'on a small phone, a challenge has tools for a finger, and its verdict is in view': () =>
