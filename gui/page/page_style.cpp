@@ -22,7 +22,6 @@ QLabel[tone="banner"] { font-size: {banner}px; font-weight: bold; }
 QLabel[tone="lead"] { font-size: {large}px; color: {quiet}; }
 QLabel[tone="heading"] { font-size: {heading}px; font-weight: bold; }
 QLabel[tone="title"] { font-weight: bold; }
-QLabel[tone="run"] { font-size: {large}px; }
 QLabel[tone="caption"] { font-size: {caption}px; }
 QLabel[tone="question"] { font-size: {question}px; font-weight: bold; }
 QLabel[tone="quiet"] { color: {quiet}; font-size: {note}px; }

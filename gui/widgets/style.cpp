@@ -38,6 +38,7 @@ QMenu::indicator:checked { background: {accent}; }
 
 QLabel { background: transparent; }
 QLabel#title { font-weight: bold; }
+QLabel#title[tone="run"] { font-size: {large}px; }
 QLabel#refused { color: {quiet}; }
 QLabel#quiet { color: {quiet}; font-size: {small}px; }
 QLabel#fail, QLabel#truncated { color: {mistake}; font-weight: bold; }
@@ -200,6 +201,7 @@ QString themed(QString sheet, const Theme& theme) {
         {"{good}", colourOf(theme.good).name()},
         {"{mistake}", mistakeOf(theme).name()},
         {"{text}", size(text)},
+        {"{large}", size(text + 4)},
         {"{small}", size(std::max(12.0, theme.small))},
         {"{title}", size(theme.title)},
     };

@@ -353,20 +353,21 @@ trace::EventId Problems::opening() const {
     trace::EventId news = trace::no_event;
     trace::EventId work = trace::no_event;
     bool has_fault = false;
+    bool has_deletion = false;
     for (std::size_t place = reader.lower_bound(core::Instant{}); place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         const auto* phase = std::get_if<trace::RunPhase>(&event.payload);
         if (phase != nullptr && phase->phase >= trace::Phase::audit) break;
         has_fault |= std::holds_alternative<trace::FaultFired>(event.payload);
         if (has_fault && scene::is_notable(event) && kinds.insert(event.payload.index()).second)
-            // A deleted topic leaves nothing to look at, so the work after it is shown instead.
-            news = std::holds_alternative<trace::TopicDeleted>(event.payload) ? trace::no_event
-                                                                              : event.id;
+            news = event.id;
+        has_deletion |= std::holds_alternative<trace::TopicDeleted>(event.payload);
         if (std::holds_alternative<trace::BatchAcknowledged>(event.payload) ||
             std::holds_alternative<trace::RecordProcessed>(event.payload))
             work = event.id;
     }
-    return news != trace::no_event ? news : work;
+    // A deleted topic leaves nothing to look at.
+    return news != trace::no_event && !has_deletion ? news : work;
 }
 
 stage::Options Problems::staging() const {

@@ -63,8 +63,8 @@ private:
         };
         const auto first = std::ranges::find_if(
             all, [&](const Leg& leg) { return std::ranges::any_of(leg.actor.nodes, is_subject); });
-        // The last leg has no topic of its own, so its input must stay.
-        if (all.end() - first < 2) return;
+        // Unless the harm shows in what that client writes, it is about what it reads.
+        if (first == all.end() || !first->store || !first->store->is_harmed) return;
         for (Leg& leg : std::ranges::subrange(all.begin(), first))
             if (leg.store && !leg.store->is_harmed && !leg.actor.is_harmed) {
                 leg.store->rows.clear();
@@ -72,15 +72,15 @@ private:
             }
     }
 
-    /// Those that the problem is about, and at most two.
+    /// At most two: those that the problem is about, or else the first ones.
     std::vector<trace::Partition> shown_partitions(const std::string& topic) const {
         constexpr std::size_t rows_max = 2;
-        const auto& subjects = source_.emphasis.subjects;
-        std::vector<trace::Partition> shown;
-        for (const trace::Partition one : partitions(topic))
-            if (shown.size() < rows_max &&
-                (subjects.empty() || subjects.contains(source_.text(one))))
-                shown.push_back(one);
+        const auto is_other = [&](trace::Partition one) {
+            return !source_.emphasis.subjects.contains(source_.text(one));
+        };
+        std::vector<trace::Partition> shown = partitions(topic);
+        if (!std::ranges::all_of(shown, is_other)) std::erase_if(shown, is_other);
+        shown.resize(std::min(shown.size(), rows_max));
         return shown;
     }
 
@@ -95,7 +95,7 @@ private:
     Station results_of(const Hop& hop) const {
         const std::vector<trace::Partition> all = partitions(hop.topic);
         const std::vector<trace::Partition> shown = shown_partitions(hop.topic);
-        const bool is_part = source_.emphasis.has_problem && !shown.empty() && shown != all;
+        const bool is_part = source_.emphasis.has_problem && shown != all;
         Station station = results(handled_shelf(pad_, *hop.reader, is_part ? shown : all));
         if (is_part) station.note = pad_.say("from {}", names_of(shown));
         return station;

@@ -199,6 +199,16 @@ TEST(FirstScreens, a_pipeline_shows_each_step_with_the_orders_that_it_repeated) 
         << "nothing went wrong there";
 }
 
+TEST(FirstScreens, a_pipeline_keeps_the_input_that_a_problem_is_about_and_has_no_empty_topic) {
+    const auto early =
+        scenario::load_file(source_path("tests/inputs/files/screen/chain.yaml"),
+                            {.sets = {"clients.invoicer.process.commit=before", "faults=[]"}});
+    const scene::DrawList list =
+        FirstScreen(Recording::make(early.value()), "en").picture(stage_sizes[1]);
+    for (const char* topic : {"mark:topic:orders", "mark:topic:invoices"})
+        EXPECT_THAT(scene::words_in(list, topic), HasSubstr("#")) << topic;
+}
+
 TEST(FirstScreens, a_run_does_not_open_while_its_topic_is_deleted) {
     const std::string path = source_path("scenarios/offsets/topic-recreated.yaml");
     FirstScreen screen(Recording::make(scenario::load_file(path).value()), "en");
