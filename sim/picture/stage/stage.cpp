@@ -148,9 +148,13 @@ void draw_grown(Pad& pad, Board& board, Rect area, double lift) {
     // Disks and long logs have better uses for the room.
     const bool may_grow = (pad.source.emphasis.has_problem || pad.source.has_few_records()) &&
                           !pad.shows(Layer::disks);
+    // `least` lets many consumers become small tiles, but a tile has no code.
+    const double code = pad.shows(Layer::consumer_code)
+                            ? least_height(pad, board.consumers, Code::consumer_width)
+                            : 0;
+    const double height = std::max({least.height * 1.15, code, 340.0});
     const double growth =
-        std::clamp(std::min(area.width / width, area.height / std::max(least.height * 1.15, 340.0)),
-                   1.0, may_grow ? 1.5 : 1.0);
+        std::clamp(std::min(area.width / width, area.height / height), 1.0, may_grow ? 1.5 : 1.0);
     const Size whole = pad.list.size;
     pad.list.size = {whole.width / growth, whole.height / growth};
     lay_out(pad, board,

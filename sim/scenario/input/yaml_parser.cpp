@@ -139,6 +139,9 @@ private:
             return builder_.fail(place_of(parser_.context_mark), std::string(unclosed_quote));
         const Place place = place_of(parser_.problem_mark);
         const std::size_t offset = cursor_.offset_of(parser_.problem_mark.index);
+        if (offset == text_.size())
+            return builder_.fail(place_of(last_),
+                                 fmt::format("invalid YAML: {} after this, at the end", problem));
         if (text_.substr(offset).starts_with('\t'))
             return builder_.fail(place, "invalid YAML: indent with spaces, not tabs");
         builder_.fail(place, fmt::format("invalid YAML: {}{}{}", problem, context(), hint(offset)));

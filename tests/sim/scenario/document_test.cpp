@@ -86,7 +86,7 @@ TEST(Document, anchors_that_explode_are_counted_and_not_expanded) {
         text += "]\n";
     }
     EXPECT_THAT(errors_in(text),
-                ElementsAre("f:7:10: the file is too large: its aliases copy more than 10 MiB"));
+                ElementsAre("f:6:55: the file is too large: its aliases copy more than 10 MiB"));
 }
 
 TEST(Document, anchors_may_not_nest_too_deeply_either) {
