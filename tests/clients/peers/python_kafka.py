@@ -88,6 +88,10 @@ def join(group: str, topic: str) -> None:
                        enable_auto_commit=False, session_timeout_ms=6000,
                        heartbeat_interval_ms=300, metadata_max_age_ms=1000)
     consumer.subscribe([topic], listener=Listener())
+    if not probes_version:
+        # If the metadata comes after the first join, kafka-python 3.0 joins again. It never
+        # finishes that join if it ends between two polls (join_group_async).
+        consumer.partitions_for_topic(topic)
 
 
 def commit() -> None:
