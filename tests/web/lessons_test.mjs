@@ -145,25 +145,25 @@ await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed
     }
   },
 
-  'each answer of the story is in view on a small phone, in both languages': async () => {
+  'each answer of the story is in view on a small phone, in both languages and on its side': async () => {
     const chapters = ['why-a-queue', 'the-log', 'commit-and-crash', 'send-and-retry', 'share-the-work',
       'a-broker-fails', 'why-so-fast']
     const questions = chapters.flatMap(id => JSON.parse(brokerscope('--json', 'lesson', 'show', id)).steps
       .flatMap((step, index) => step.answers?.length ? [[id, index]] : []))
     const hidden = []
-    for (const language of ['en', 'zh']) {
-      await site.visit(`?lang=${language}#course`, { ...phone, viewport: { width: 375, height: 553 } }, async page => {
+    for (const [language, width, height] of [['en', 375, 553], ['zh', 375, 553], ['en', 667, 375]]) {
+      await site.visit(`?lang=${language}#course`, { ...phone, viewport: { width, height } }, async page => {
         for (const [id, index] of questions) {
           await page.evaluate(() => { location.hash = 'glossary' })
           await page.locator('.glossary').waitFor()
           await page.evaluate(hash => { location.hash = hash }, `lesson=${id}&step=${index + 1}`)
           await page.locator(`[data-step="${index}"][data-phase=asking] .is-answer`).first().waitFor()
-          await shoot(page, `small-${language}-${id}-${index + 1}`)
+          await shoot(page, `small-${language}-${width}-${id}-${index + 1}`)
           const isInView = await page.locator('.is-answer').evaluateAll(all => all.every(one => {
             const { x, bottom } = one.getBoundingClientRect()
             return one.contains(document.elementFromPoint(x + 40, bottom - 6))
           }))
-          if (!isInView) hidden.push(`${language} ${id} ${index + 1}`)
+          if (!isInView) hidden.push(`${language} ${width} ${id} ${index + 1}`)
         }
       })
     }
