@@ -80,7 +80,7 @@ TimelineMark fault_mark(core::Instant time, std::string_view action, std::string
                                      {"delete-topic", Icon::none, msg("Topic deleted")},
                                      {"add-partitions", Icon::none, msg("Partitions added")},
                                      {"reassign", Icon::none, msg("Partition reassigned")},
-                                     {"scale", Icon::none, msg("Consumers changed")},
+                                     {"scale", Icon::none, msg("Clients changed")},
                                      {"send", Icon::none, msg("Records sent")},
                                      {"start", Icon::none, msg("{} started")},
                                      {"elect", Icon::none, msg("Leader election")},
