@@ -55,7 +55,8 @@ QString MainWindow::linkFragment() const {
     const sim::RunDocument* document = editing_->document();
     std::string shown = workspace_.viewer().shown() + workspace_.inspection().shown();
     if (const sim::Problems* found = problems_->problems(); found != nullptr && found->chosen())
-        shown += fmt::format(" problem={} about={}", found->chosen().value_or(0), found->record());
+        shown +=
+            fmt::format(" problem={} about={}", found->chosen_id().value_or(0), found->record());
     shown += fmt::format(" event={} axis={}", workspace_.playback()->position().event.value,
                          timeline_->axis().halvings());
     shown += bottomShown(Bottom::events)  ? " tab=events"

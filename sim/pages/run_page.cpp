@@ -131,10 +131,11 @@ public:
 
     /// The problem, the tab and the picture that `shown` has listed.
     void show_again(const std::string& words) {
-        const std::int64_t problem =
-            scenario::parse_integer(word_in(words, "problem")).value_or(-1);
-        if (problem >= 0 && problem < std::ssize(problems().list()) && !context_.is_slide)
-            choose(static_cast<std::size_t>(problem), word_in(words, "about"));
+        const auto problem =
+            scenario::parse_integer(word_in(words, "problem")).and_then([&](std::int64_t id) {
+                return problems().find(static_cast<std::size_t>(id));
+            });
+        if (problem && !context_.is_slide) choose(*problem, word_in(words, "about"));
         if (!context_.is_slide) tabs_.show_again(words);
         screen_.viewer().show_again(words);
         screen_.axis().set_halvings(scenario::parse_integer(word_in(words, "axis")).value_or(0));
@@ -148,7 +149,7 @@ private:
         std::string words = screen_.viewer().shown() + tabs_.shown();
         words += fmt::format(" event={} axis={}", screen_.playhead().position().event.value,
                              screen_.axis().halvings());
-        if (const std::optional<std::size_t> chosen = problems().chosen())
+        if (const std::optional<std::size_t> chosen = problems().chosen_id())
             words += fmt::format(" problem={} about={}", *chosen, problems().record());
         return words;
     }
@@ -163,14 +164,11 @@ private:
 
     /// In another language, the same problem stays open.
     void list_problems_anew() {
-        const std::optional<std::size_t> chosen = problems().chosen();
+        const std::optional<std::size_t> id = problems().chosen_id();
         const std::string record = problems().record();
-        const Question asked = chosen ? problems().list()[*chosen].question : Question{};
         problems_.reset();
-        for (std::size_t i = 0; chosen && i < problems().list().size(); ++i)
-            if (const Question& one = problems().list()[i].question;
-                one.check == asked.check && one.position == asked.position)
-                problems().choose(i, record);
+        if (const auto place = id ? problems().find(*id) : std::nullopt)
+            problems().choose(place, record);
     }
 
     /// False: the command is not the Problems panel's.

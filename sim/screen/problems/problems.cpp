@@ -66,6 +66,11 @@ bool is_counted_as(const Harm& harm, std::string_view count) {
            count == scene::harm_id(harm.kind, harm.check);
 }
 
+/// Its position among the run's harms, from 1. A tested program's own result has none.
+std::size_t id_of_problem(const ListedProblem& problem) {
+    return problem.question.position ? *problem.question.position + 1 : 0;
+}
+
 /// Each reader of a topic has its own entry for the same records.
 std::int64_t failed_in(const Report& report) {
     std::set<std::string_view> topics;
@@ -170,6 +175,16 @@ void Problems::choose(std::optional<std::size_t> problem, std::string record) {
     chosen_ = problem;
     record_ = std::move(record);
     asked_records_.assign(record_.empty() ? 0 : 1, record_);
+}
+
+std::optional<std::size_t> Problems::chosen_id() const {
+    return chosen_.transform([&](std::size_t place) { return id_of_problem(list_[place]); });
+}
+
+std::optional<std::size_t> Problems::find(std::size_t id) const {
+    const auto found = std::ranges::find(list_, id, id_of_problem);
+    if (found == list_.end()) return std::nullopt;
+    return static_cast<std::size_t>(found - list_.begin());
 }
 
 bool Problems::choose_by(std::string_view entity, std::string record, trace::EventId now) {

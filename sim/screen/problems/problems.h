@@ -27,6 +27,11 @@ public:
     /// The one that the user has asked about; empty: the problem's own example.
     const std::string& record() const { return record_; }
     void choose(std::optional<std::size_t> problem, std::string record = {});
+    /// Names the chosen problem in any list of this run. Its place would not, because a diagnosis
+    /// joins problems.
+    std::optional<std::size_t> chosen_id() const;
+    /// Its place in this list.
+    std::optional<std::size_t> find(std::size_t id) const;
     /// Chooses what a count of the score or a record's card stands for. `record` is that of a card
     /// whose ID does not name it. False: the entity has nothing to do with a problem at `now`.
     bool choose_by(std::string_view entity, std::string record, trace::EventId now);

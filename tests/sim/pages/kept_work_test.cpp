@@ -327,6 +327,17 @@ TEST_F(KeptWork, a_link_shows_what_was_on_the_screen) {
     EXPECT_EQ(open({{"scenario", "dup-lost-response"}, {"at", 0}})["at"], 0);
 }
 
+TEST_F(KeptWork, a_link_has_its_problem_although_the_diagnosis_has_shortened_the_list) {
+    open({{"text", text_of("../screen/marketplace.yaml")}});
+    call("diagnose");
+    const Json second = part_of(frame()["state"]["problems"], "problem-2");
+    call(second.at("action").at("do"), second.at("action"));
+    reload();
+    const Json opened = part_of(frame()["state"]["problems"], "problem-3");
+    EXPECT_EQ(opened.value("text", ""), second.value("text", "none"));
+    EXPECT_TRUE(opened.value("isOn", false));
+}
+
 TEST_F(KeptWork, a_lesson_asks_before_it_reveals_an_answer_and_shows_the_one_that_counts) {
     const Json question{{"lesson", "once-or-twice"}, {"step", 4}};
     open(question);
