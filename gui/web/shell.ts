@@ -84,12 +84,7 @@ export class Shell implements App {
   }
 
   async go(place: Place, file?: DroppedFile) {
-    try {
-      this.fragment = await fragmentOf(await this.open(place, file))
-      history.pushState(null, '', this.fragment)
-    } catch (error) {
-      this.report(error)
-    }
+    await this.open(place, file, true).catch(this.report)
   }
 
   async keepDocument(title: string): Promise<void> {
@@ -189,15 +184,19 @@ export class Shell implements App {
   }
 
   /** If it fails, the page that was open continues. */
-  private async open(wanted: Place, file?: DroppedFile) {
+  private async open(wanted: Place, file?: DroppedFile, needsAddress = false) {
     void this.notePlace()
     const before = this.page?.stage
     before?.stop()
     try {
       const place = await this.remote.call<Place>({ do: 'open', place: wanted }, file)
+      if (needsAddress) {
+        // Until its link is packed, it must not be kept as the user's own sandbox.
+        this.fragment = '#opening'
+        history.pushState(null, '', this.fragment = await fragmentOf(place))
+      }
       this.kept = place
       this.showPlace(place)
-      return place
     } catch (error) {
       if (!(error instanceof Interrupted)) before?.start()
       throw error

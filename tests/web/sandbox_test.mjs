@@ -188,6 +188,29 @@ await runTests(site, {
     await entity(page, 'node:broker-3').waitFor()
   }),
 
+  'a file that opens slowly does not replace the own sandbox': () => site.visit('', laptop, async page => {
+    await press(page, 'button:brokers:+')
+    await entity(page, 'node:broker-3').waitFor()
+    const saved = await download(page, () => press(page, 'button:save'))
+    await press(page, 'button:consumers:+')
+    await entity(page, 'node:consumer-2').waitFor()
+    // Packing the file's link now takes longer than the time between two notes of the sandbox.
+    await page.evaluate(() => {
+      const { arrayBuffer } = Response.prototype
+      Response.prototype.arrayBuffer = async function () {
+        await new Promise(resolve => setTimeout(resolve, 3000))
+        return arrayBuffer.call(this)
+      }
+    })
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Open…').click()])
+    await chooser.setFiles(saved)
+    await page.waitForURL(/sandbox=/)
+    const tab = await page.context().newPage()
+    await tab.goto(site.url)
+    await entity(tab, 'node:broker-3').waitFor()
+    assert.equal(await entity(tab, 'node:consumer-2').count(), 1)
+  }),
+
   'a lesson step and the sandbox are edited as documents, and the live cluster stays': async () => {
     await site.visit('', laptop, async page => {
       await press(page, 'button:consumers:+')
