@@ -11,6 +11,7 @@
 #include <QLabel>
 #include <QPainter>
 
+#include <QStyle>
 #include <utility>
 
 namespace brokerscope::gui {
@@ -41,7 +42,6 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
         const Side& side = sides_[i] = {new Canvas(u"stage"_s, this), plainLabel(this),
                                         new DiskWatch(workspace.engine(), this)};
         side.title->setObjectName(u"title"_s);
-        side.title->setProperty("tone", u"run"_s);
         side.title->setContentsMargins(2 * grid, grid / 2, grid, 0);
         side.title->hide();
         side.canvas->setMinimumSize(240, 90);
@@ -120,6 +120,12 @@ void WorldPanel::placeSecondRun() {
     table->setRowStretch(3, is_below ? 1 : 0);
     table->setColumnStretch(1, comparing() && !is_below ? 1 : 0);
     if (std::exchange(is_stacked_, is_below) == is_below) return;
+    // Side by side, a large title would take its width from the other picture.
+    for (const Side& side : sides_) {
+        side.title->setProperty("tone", is_below ? u"run"_s : QString());
+        style()->unpolish(side.title);
+        style()->polish(side.title);
+    }
     table->addWidget(sides_[1].title, is_below ? 2 : 0, is_below ? 0 : 1);
     table->addWidget(sides_[1].canvas, is_below ? 3 : 1, is_below ? 0 : 1);
 }
