@@ -135,7 +135,7 @@ public:
             scenario::parse_integer(word_in(words, "problem")).and_then([&](std::int64_t id) {
                 return problems().find(static_cast<std::size_t>(id));
             });
-        if (problem && !context_.is_slide) choose(*problem, word_in(words, "about"));
+        if (problem && !context_.is_slide) choose(problem, word_in(words, "about"));
         if (!context_.is_slide) tabs_.show_again(words);
         screen_.viewer().show_again(words);
         screen_.axis().set_halvings(scenario::parse_integer(word_in(words, "axis")).value_or(0));
