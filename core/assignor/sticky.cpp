@@ -13,19 +13,16 @@ namespace {
 
 /// Version 0 ends before the generation, and carries no number to tell it by.
 struct StickyData {
-    std::vector<TopicPartitions> previous_assignment;
-    std::int32_t generation = -1;
-
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.previous_assignment);
-        codec.field(self.generation, since(1));
-    }
+    WIRE_FIELDS(StickyData,
+        (std::vector<TopicPartitions>, previous_assignment)
+        (std::int32_t, generation, since(1), -1)
+    )
 };
 
 struct CooperativeData {
-    std::int32_t generation = -1;
-
-    static void describe(auto& codec, auto& self) { codec.field(self.generation); }
+    WIRE_FIELDS(CooperativeData,
+        (std::int32_t, generation, every, -1)
+    )
 };
 
 template <class Data>

@@ -3,7 +3,7 @@
 
 #include "core/authorizer/rules.h"
 #include "core/metadata/record_values.h"
-#include "core/protocol/controller_errors.h"
+#include "core/protocol/error_response.h"
 
 namespace brokerscope::core {
 

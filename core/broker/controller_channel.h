@@ -6,7 +6,7 @@
 // controller there is nowhere else to go, so the caller gets the failure immediately.
 
 #include "core/client/network_client.h"
-#include "core/protocol/controller_errors.h"
+#include "core/protocol/error_response.h"
 
 #include <functional>
 #include <optional>

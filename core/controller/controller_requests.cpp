@@ -15,7 +15,7 @@
 #include "core/protocol/controller/alter_partition.h"
 #include "core/protocol/controller/broker_heartbeat.h"
 #include "core/protocol/controller/broker_registration.h"
-#include "core/protocol/controller_errors.h"
+#include "core/protocol/error_response.h"
 #include "core/protocol/transactions/allocate_producer_ids.h"
 
 #include <fmt/format.h>

@@ -1,4 +1,5 @@
 #include "core/group/group_coordinator.h"
+#include "core/protocol/error_response.h"
 
 #include <utility>
 
@@ -81,7 +82,7 @@ void GroupCoordinator::commit(const OffsetCommitRequest& request, const Caller& 
     if (const auto shard = shards_.find(request.group_id))
         (*shard)->commit(request, caller, std::move(reply));
     else
-        reply(GroupShard::refuse_commit(request, shard.error()));
+        reply(failed_response(request, shard.error()));
 }
 
 std::int32_t GroupCoordinator::expire(std::string_view group, std::string_view who) {
@@ -95,7 +96,7 @@ void GroupCoordinator::commit_in(const CommitTransaction& transaction,
     if (const auto shard = shard_of(request.group_id))
         (*shard)->commit_in(transaction, request, caller, reply);
     else
-        reply(GroupShard::refuse_commit(request, shard.error()));
+        reply(failed_response(request, shard.error()));
 }
 
 void GroupCoordinator::end_transaction(std::int32_t partition, const TxnMarker& marker,

@@ -65,8 +65,6 @@ public:
                    const Caller& caller, const Reply<OffsetCommitResponse>& reply);
     void end_transaction(const TxnMarker& marker, std::int16_t transaction_version,
                          const CoordinatorLog::OnStored& reply);
-    /// `error` for every partition: this request has no other place for it.
-    static OffsetCommitResponse refuse_commit(const OffsetCommitRequest& request, ErrorCode error);
     void fetch(const OffsetFetchRequest::OffsetFetchRequestGroup& request, bool require_stable,
                Reply<OffsetFetchResponse::OffsetFetchResponseGroup> reply);
     void forget_offsets(const OffsetDeleteRequest& request, Reply<OffsetDeleteResponse> reply);

@@ -1,6 +1,8 @@
 // Offsets: committed, read, forgotten, expired; and groups that are deleted with theirs.
 #include "core/base/assert.h"
+#include "core/base/utf8.h"
 #include "core/group/group_shard.h"
+#include "core/protocol/error_response.h"
 
 #include <algorithm>
 #include <utility>
@@ -13,10 +15,7 @@ namespace {
 /// (OffsetMetadataManager.isMetadataInvalid).
 std::int64_t java_length(std::string_view utf8) {
     std::int64_t units = 0;
-    for (const char c : utf8) {
-        const auto byte = static_cast<unsigned char>(c);
-        if ((byte & 0xc0) != 0x80) units += byte >= 0xf0 ? 2 : 1;
-    }
+    while (!utf8.empty()) units += take_character(utf8) > 0xffff ? 2 : 1;
     return units;
 }
 
@@ -27,18 +26,6 @@ constexpr std::size_t tombstones_max = 1'000;
 constexpr std::int64_t no_offset = -1;
 
 }  // namespace
-
-OffsetCommitResponse GroupShard::refuse_commit(const OffsetCommitRequest& request,
-                                               ErrorCode error) {
-    OffsetCommitResponse response;
-    for (const auto& topic : request.topics) {
-        auto& answered = response.topics.emplace_back();
-        answered.name = topic.name;
-        for (const auto& partition : topic.partitions)
-            answered.partitions.push_back({partition.partition_index, error});
-    }
-    return response;
-}
 
 std::expected<GroupShard::Known*, ErrorCode> GroupShard::check_commit(
     const OffsetCommitRequest& request, std::int16_t version) {
@@ -74,7 +61,7 @@ void GroupShard::store_offsets(const OffsetCommitRequest& request, const Caller&
         for (const auto& topic : request.topics)
             for (const auto& partition : topic.partitions)
                 trace_rejected(request, topic, partition, caller, error);
-        reply(refuse_commit(request, error));
+        reply(failed_response(request, error));
     };
     if (share_groups_.find(request.group_id) != nullptr)
         return refuse(ErrorCode::group_id_not_found);
@@ -85,7 +72,7 @@ void GroupShard::store_offsets(const OffsetCommitRequest& request, const Caller&
     if (*known != nullptr) arm((*known)->group.due());
 
     const WallTime now = context_.env.clock().wall();
-    OffsetCommitResponse response = refuse_commit(request, ErrorCode::none);
+    OffsetCommitResponse response = response_for(request);
     std::vector<GroupRecord> records;
     for (std::size_t i = 0; i < request.topics.size(); ++i) {
         const auto& topic = request.topics[i];
@@ -110,7 +97,7 @@ void GroupShard::store_offsets(const OffsetCommitRequest& request, const Caller&
     }
     if (records.empty()) return reply(response);
     const auto on_stored = [request, response, reply](ErrorCode error) {
-        reply(error == ErrorCode::none ? response : refuse_commit(request, error));
+        reply(error == ErrorCode::none ? response : failed_response(request, error));
     };
     const auto at = log_.append(records, on_stored, transaction);
     if (!at) {

@@ -72,7 +72,7 @@ struct Api {
 };
 
 namespace detail {
-#define BROKERSCOPE_ROW(key, enumerator, name, min, max, flexible, throttled, listeners) \
+#define BROKERSCOPE_ROW(key, enumerator, name, min, max, flexible, throttled, listeners, heat) \
     {ApiKey::enumerator, min, max, flexible, throttled, ApiListeners::listeners},
 #define BROKERSCOPE_NO_ROW(...)
 inline constexpr std::int16_t never = Api::never;

@@ -1,29 +1,34 @@
 #pragma once
-// How a message is described: once, for encoding and decoding, in all its versions.
+// How a message is declared: one row for each field, which serves all versions.
 //
-// Every message and every struct inside one has
+//     struct FetchTopic {
+//         WIRE_FIELDS(FetchTopic,
+//             (std::int32_t, partition)                 // (type, name): in every version
+//             (std::string, topic, until(12))           // (type, name, versions)
+//             (std::int32_t, epoch, since(12), -1)      // (type, name, versions, default)
+//             (Uuid, directory, tagged(0, since(17)))   // a tagged field, in the order of its tag
+//         )
+//     };
 //
-//     static void describe(auto& codec, auto& self) {
-//         codec.field(self.partition);                            // in every version
-//         codec.field(self.last_fetched_epoch, since(12));        // from version 12 on
-//         codec.field(self.topic, until(12));                     // replaced by an id in 13
-//         codec.tagged(1, self.high_watermark, since(18), INT64_MAX);
-//     }
+// The rows become the members, `operator==`, and `describe(codec, self)`, which passes each field
+// and the rest of its row to `codec.field`. The codec is an Encoder, a Decoder or anything else
+// that visits fields.
 //
-// where the codec is an Encoder, a Decoder or anything else that walks over fields. The type says
-// how a field is written: integers big-endian, `double` by its 64 bits, `std::optional` is
-// nullable, `std::vector` an array, `SharedBytes` bytes and record data, a struct its fields. From
-// a message's first flexible version on, lengths are compact and every struct ends in tagged fields
-// (KIP-482); a tagged field is written only if it differs from the value given last, which absent
-// means (a default-made one, if none is given).
+// The type says how a field is written: integers big-endian, `double` by its 64 bits,
+// `std::optional` is nullable, `std::vector` an array, `SharedBytes` bytes and record data, a
+// struct its fields. From a message's first flexible version on, lengths are compact and every
+// struct ends in its tagged fields (KIP-482), which are written only if they differ from their
+// default. A field that a version does not have is not written, and keeps its default when read.
 //
-// A field that a version does not have is not written, and keeps its initial value when read.
+// FROM_REQUEST marks the fields that an error response repeats (error_response.h).
 
 #include "core/base/bytes.h"
+#include "core/base/field_rows.h"
 
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 namespace brokerscope::core {
@@ -45,6 +50,55 @@ constexpr Versions until(std::int16_t last) { return {.last = last}; }
 constexpr Versions between(std::int16_t first, std::int16_t last) {
     return {.first = first, .last = last};
 }
+
+struct Tagged {
+    std::uint32_t tag = 0;
+    Versions versions;
+};
+constexpr Tagged tagged(std::uint32_t tag, Versions versions = every) { return {tag, versions}; }
+
+/// For a struct whose fields stand among those of its parent, without tagged fields of their own.
+struct Flattened : Versions {};
+inline constexpr Flattened flattened{};
+
+/// A field of a response that repeats `get(part)`, of the part of the request that it answers.
+template <class Get>
+struct FromRequest : Versions {
+    Get get;
+};
+template <class Get>
+constexpr FromRequest<Get> operator|(Versions versions, FromRequest<Get> from) {
+    return {versions, from.get};
+}
+
+/// Where the request lists plain values, such as group IDs, `member` is that value itself.
+#define FROM_REQUEST(member)                                                              \
+    FromRequest(every, [](const auto& part) -> const auto& {                              \
+        if constexpr (requires { std::remove_cvref_t<decltype(part)>::has_wire_fields; }) \
+            return part.member;                                                           \
+        else                                                                              \
+            return part;                                                                  \
+    })
+
+#define WIRE_FIELDS(Struct, ...)                                                      \
+    BROKERSCOPE_ROWS(WIRE_MEMBER_A __VA_ARGS__)                                       \
+    static constexpr bool has_wire_fields = true;                                     \
+    bool operator==(const Struct&) const = default;                                   \
+    static void describe([[maybe_unused]] auto& codec, [[maybe_unused]] auto& self) { \
+        BROKERSCOPE_ROWS(WIRE_VISIT_A __VA_ARGS__)                                    \
+    }
+
+// clang-format off
+#define WIRE_DEFAULT(versions, ...) __VA_ARGS__
+#define WIRE_MEMBER_A(type, name, ...) type name{WIRE_DEFAULT(__VA_ARGS__)}; WIRE_MEMBER_B
+#define WIRE_MEMBER_B(type, name, ...) type name{WIRE_DEFAULT(__VA_ARGS__)}; WIRE_MEMBER_A
+#define WIRE_VISIT_A(type, name, ...) codec.field(self.name __VA_OPT__(,) __VA_ARGS__); WIRE_VISIT_B
+#define WIRE_VISIT_B(type, name, ...) codec.field(self.name __VA_OPT__(,) __VA_ARGS__); WIRE_VISIT_A
+#define WIRE_MEMBER_A_END
+#define WIRE_MEMBER_B_END
+#define WIRE_VISIT_A_END
+#define WIRE_VISIT_B_END
+// clang-format on
 
 /// Has this type a length or count before it? Then null is written there; before a struct that may
 /// be null stands a byte of its own, 1 or -1 for null.

@@ -12,29 +12,19 @@
 namespace brokerscope::core {
 
 struct LeaderIdAndEpoch {
-    std::int32_t leader_id = -1;
-    std::int32_t leader_epoch = -1;
-
-    bool operator==(const LeaderIdAndEpoch&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.leader_id);
-        codec.field(self.leader_epoch);
-    }
+    WIRE_FIELDS(LeaderIdAndEpoch,
+        (std::int32_t, leader_id, every, -1)
+        (std::int32_t, leader_epoch, every, -1)
+    )
 };
 
 struct NodeEndpoint {
-    std::int32_t node_id = 0;
-    std::string host;
-    std::int32_t port = 0;
-    std::optional<std::string> rack;
-
-    bool operator==(const NodeEndpoint&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.node_id);
-        codec.field(self.host);
-        codec.field(self.port);
-        codec.field(self.rack);
-    }
+    WIRE_FIELDS(NodeEndpoint,
+        (std::int32_t, node_id)
+        (std::string, host)
+        (std::int32_t, port)
+        (std::optional<std::string>, rack)
+    )
 };
 
 }  // namespace brokerscope::core

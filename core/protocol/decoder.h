@@ -48,13 +48,17 @@ public:
 
     /// Inlined by force: most fields are one integer, for which a call costs more than the work.
     template <class T>
-    [[gnu::always_inline]] void field(T& value, Versions versions = every) {
+    [[gnu::always_inline]] void field(T& value, Versions versions = every, const auto&...) {
         if (versions.contain(version_) && !error_) get(value, versions);
+    }
+    template <class Struct>
+    void field(Struct& value, Flattened) {
+        Struct::describe(*this, value);
     }
 
     /// Tagged fields follow the others, and are read in a walk each.
     template <class T>
-    void tagged(std::uint32_t, T&, Versions, const std::type_identity_t<T>& = T{}) {}
+    void field(T&, Tagged, const auto&...) {}
 
     template <std::integral Int>
     [[gnu::always_inline]] Int integer() {
@@ -78,10 +82,10 @@ private:
         bool found = false;
 
         template <class T>
-        void field(T&, Versions = every) {}
+        void field(T&, Versions = every, const auto&...) {}
         template <class T>
-        void tagged(std::uint32_t tag, T& value, Versions versions,
-                    const std::type_identity_t<T>& = T{}) {
+        void field(T& value, Tagged tagged, const auto&...) {
+            const auto [tag, versions] = tagged;
             if (tag != wanted || !versions.contain(decoder.version_)) return;
             found = true;
             decoder.get(value, versions);

@@ -57,11 +57,11 @@ struct TagCounter {
     std::uint32_t count = 0;
 
     template <class T>
-    void field(const T&, Versions = every) {}
+    void field(const T&, Versions = every, const auto&...) {}
     template <class T>
-    [[gnu::always_inline]] void tagged(std::uint32_t, const T& value, Versions versions,
-                                       const std::type_identity_t<T>& absent = T{}) {
-        if (versions.contain(version) && !(value == absent)) ++count;
+    [[gnu::always_inline]] void field(const T& value, Tagged tagged,
+                                      const std::type_identity_t<T>& absent = T{}) {
+        if (tagged.versions.contain(version) && !(value == absent)) ++count;
     }
 };
 
@@ -86,13 +86,17 @@ public:
 
     /// Inlined by force: most fields are one integer, for which a call costs more than the work.
     template <class T>
-    [[gnu::always_inline]] void field(const T& value, Versions versions = every) {
+    [[gnu::always_inline]] void field(const T& value, Versions versions = every, const auto&...) {
         if (versions.contain(version_)) put(value, versions);
+    }
+    template <class Struct>
+    void field(const Struct& value, Flattened) {
+        Struct::describe(*this, value);
     }
 
     /// Tagged fields follow the others, in walks of their own.
     template <class T>
-    void tagged(std::uint32_t, const T&, Versions, const std::type_identity_t<T>& = T{}) {}
+    void field(const T&, Tagged, const auto&...) {}
 
     /// One value without regard to versions, as it would stand in a struct.
     template <class T>
@@ -115,10 +119,10 @@ private:
         Encoder& encoder;
 
         template <class T>
-        void field(const T&, Versions = every) {}
+        void field(const T&, Versions = every, const auto&...) {}
         template <class T>
-        void tagged(std::uint32_t tag, const T& value, Versions versions,
-                    const std::type_identity_t<T>& absent = T{}) {
+        void field(const T& value, Tagged tagged, const std::type_identity_t<T>& absent = T{}) {
+            const auto [tag, versions] = tagged;
             if (!versions.contain(encoder.version_) || value == absent) return;
             ByteCounter counter;
             Encoder<ByteCounter> measure{counter, encoder.version_, encoder.flexible_};

@@ -9,14 +9,14 @@ namespace {
 /// The part of a header that follows the three numbers. The client id keeps its two-byte length in
 /// flexible versions too (RequestHeader.json), so that this much of a header can always be read.
 struct HeaderText {
-    std::optional<std::string> client_id;
-
-    static void describe(auto& codec, auto& self) { codec.field(self.client_id); }
+    WIRE_FIELDS(HeaderText,
+        (std::optional<std::string>, client_id)
+    )
 };
 
 /// Only tagged fields, none of which is known.
 struct HeaderTags {
-    static void describe(auto&, auto&) {}
+    WIRE_FIELDS(HeaderTags)
 };
 
 constexpr std::size_t text_at = 8;

@@ -27,10 +27,9 @@ struct RequestHeader {
 };
 
 struct ResponseHeader {
-    std::int32_t correlation_id = 0;
-
-    bool operator==(const ResponseHeader&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.correlation_id); }
+    WIRE_FIELDS(ResponseHeader,
+        (std::int32_t, correlation_id)
+    )
 };
 
 /// A header and where in the frame the body begins.
@@ -62,7 +61,7 @@ std::expected<RequestHeader, DecodeError> peek_request_header(BytesView frame);
 template <class Request>
 using ResponseOf = typename Request::Response;
 
-/// What one message file instantiates; use the functions below.
+/// Defined in message_codec.h; use the functions below.
 template <class Request>
 struct RequestCodec {
     static Bytes encode(const RequestHeader& header, const Request& body);

@@ -1,10 +1,17 @@
 #pragma once
-// The bodies of RequestCodec and ResponseCodec (message.h). Only the .cpp file of each message
-// includes this, so that each description is compiled once.
+// The bodies of RequestCodec and ResponseCodec (message.h). hot_codecs.cpp and cold_codecs.cpp
+// compile them once for each message.
 
 #include "core/protocol/decoder.h"
 #include "core/protocol/encoder.h"
 #include "core/protocol/message.h"
+
+#define BROKERSCOPE_INSTANTIATE(name)            \
+    template struct RequestCodec<name##Request>; \
+    template struct ResponseCodec<name##Response>;
+#define BROKERSCOPE_CODEC(key, enumerator, name, min, max, flexible, throttled, listeners, heat) \
+    BROKERSCOPE_CODEC_##heat(name)
+#define BROKERSCOPE_NO_CODEC(...)
 
 namespace brokerscope::core {
 

@@ -3,6 +3,7 @@
 
 #include "core/base/error_code.h"
 #include "core/base/types.h"
+#include "core/protocol/codec.h"
 
 #include <cstdint>
 #include <map>
@@ -13,36 +14,24 @@
 namespace brokerscope::core {
 
 struct NamedPartitions {
-    std::string name;
-    std::vector<std::int32_t> partitions;
-
-    bool operator==(const NamedPartitions&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.name);
-        codec.field(self.partitions);
-    }
+    WIRE_FIELDS(NamedPartitions,
+        (std::string, name)
+        (std::vector<std::int32_t>, partitions)
+    )
 };
 
 struct PartitionError {
-    std::int32_t partition_index = 0;
-    ErrorCode error_code = ErrorCode::none;
-
-    bool operator==(const PartitionError&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.partition_index);
-        codec.field(self.error_code);
-    }
+    WIRE_FIELDS(PartitionError,
+        (std::int32_t, partition_index, FROM_REQUEST(partition_index))
+        (ErrorCode, error_code)
+    )
 };
 
 struct TopicErrors {
-    std::string name;
-    std::vector<PartitionError> partitions;
-
-    bool operator==(const TopicErrors&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.name);
-        codec.field(self.partitions);
-    }
+    WIRE_FIELDS(TopicErrors,
+        (std::string, name, FROM_REQUEST(name))
+        (std::vector<PartitionError>, partitions, FROM_REQUEST(partitions))
+    )
 };
 
 using PartitionSet = std::set<TopicPartition>;

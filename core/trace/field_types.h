@@ -2,8 +2,14 @@
 // The closed set of types that a field of an event may have. Everything that reads events
 // generically (hash, file, printing, filters of scenario files) knows exactly these, plus bool,
 // integers, enums, the ids of core/base and `Name`.
+//
+// An event is a struct that states one fact in the past tense, and that can be understood without
+// any other event. `kind_name` is its name in scenarios and traces. EVENT_FIELDS has one row for
+// each field, `(type, name)` or `(type, name, default)`, in the order of hashing and storing. The
+// rows become the members and `fields(self, visit)`, which calls `visit(name, value)` for each.
 
 #include "core/base/assert.h"
+#include "core/base/field_rows.h"
 #include "core/base/hash.h"
 #include "core/base/types.h"
 #include "core/trace/name.h"
@@ -11,6 +17,23 @@
 #include <array>
 #include <cstdint>
 #include <span>
+
+#define EVENT_FIELDS(...)                                                            \
+    BROKERSCOPE_ROWS(EVENT_MEMBER_A __VA_ARGS__)                                     \
+    static void fields([[maybe_unused]] auto& self, [[maybe_unused]] auto&& visit) { \
+        BROKERSCOPE_ROWS(EVENT_VISIT_A __VA_ARGS__)                                  \
+    }
+
+// clang-format off
+#define EVENT_MEMBER_A(type, name, ...) type name{__VA_ARGS__}; EVENT_MEMBER_B
+#define EVENT_MEMBER_B(type, name, ...) type name{__VA_ARGS__}; EVENT_MEMBER_A
+#define EVENT_VISIT_A(type, name, ...) visit(#name, self.name); EVENT_VISIT_B
+#define EVENT_VISIT_B(type, name, ...) visit(#name, self.name); EVENT_VISIT_A
+#define EVENT_MEMBER_A_END
+#define EVENT_MEMBER_B_END
+#define EVENT_VISIT_A_END
+#define EVENT_VISIT_B_END
+// clang-format on
 
 namespace brokerscope::core::trace {
 

@@ -1,9 +1,5 @@
 #pragma once
 // What coordinators of consumer groups decide, and what their members learn of it.
-//
-// Every event is a past-tense fact that is understandable without another event. `kind_name` is its
-// kind in scenario files and traces; `fields` visits each field by name, in the order in which it
-// is hashed and stored.
 
 #include "core/base/error_code.h"
 #include "core/trace/field_types.h"
@@ -32,220 +28,166 @@ constexpr std::string_view name_of(Rebalance why) {
 /// `offsets` committed offsets of `groups` groups were in it.
 struct CoordinatorStarted {
     static constexpr std::string_view kind_name = "coordinator.started";
-    Partition partition;
-    std::int32_t groups = 0;
-    std::int32_t offsets = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("groups", self.groups);
-        visit("offsets", self.offsets);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (std::int32_t, groups)
+        (std::int32_t, offsets)
+    )
 };
 
 /// A broker no longer coordinates the groups of a partition of __consumer_offsets.
 struct CoordinatorStopped {
     static constexpr std::string_view kind_name = "coordinator.stopped";
-    Partition partition;
-    static void fields(auto& self, auto&& visit) { visit("partition", self.partition); }
+    EVENT_FIELDS(
+        (Partition, partition)
+    )
 };
 
 /// A coordinator took a member into its group. `client`: its client id; `instance`: its
 /// group.instance.id, empty without one.
 struct MemberJoined {
     static constexpr std::string_view kind_name = "member.joined";
-    Name group;
-    Name member;
-    Name client;
-    Name instance;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("member", self.member);
-        visit("client", self.client);
-        visit("instance", self.instance);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Name, member)
+        (Name, client)
+        (Name, instance)
+    )
 };
 
 /// A coordinator no longer counts a member of its group.
 struct MemberLeft {
     static constexpr std::string_view kind_name = "member.left";
-    Name group;
-    Name member;
-    Name client;
-    Departure departure = Departure::left;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("member", self.member);
-        visit("client", self.client);
-        visit("departure", self.departure);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Name, member)
+        (Name, client)
+        (Departure, departure, Departure::left)
+    )
 };
 
 /// A group begins to find its next assignment, because of `client`; `generation` is the one that
 /// ends.
 struct GroupRebalancing {
     static constexpr std::string_view kind_name = "group.rebalancing";
-    Name group;
-    std::int32_t generation = 0;
-    Name client;
-    Rebalance why = Rebalance::joined;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("generation", self.generation);
-        visit("client", self.client);
-        visit("why", self.why);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (std::int32_t, generation)
+        (Name, client)
+        (Rebalance, why, Rebalance::joined)
+    )
 };
 
 /// A group has a new generation (KIP-848: a new assignment for its group epoch) with `members`
 /// members, computed by the assignor `protocol`.
 struct GroupRebalanced {
     static constexpr std::string_view kind_name = "group.rebalanced";
-    Name group;
-    std::int32_t generation = 0;
-    std::int32_t members = 0;
-    Name protocol;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("generation", self.generation);
-        visit("members", self.members);
-        visit("protocol", self.protocol);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (std::int32_t, generation)
+        (std::int32_t, members)
+        (Name, protocol)
+    )
 };
 
 /// A coordinator gave a partition to a member for this generation.
 struct PartitionAssigned {
     static constexpr std::string_view kind_name = "partition.assigned";
-    Name group;
-    std::int32_t generation = 0;
-    Partition partition;
-    Name member;
-    Name client;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("generation", self.generation);
-        visit("partition", self.partition);
-        visit("member", self.member);
-        visit("client", self.client);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (std::int32_t, generation)
+        (Partition, partition)
+        (Name, member)
+        (Name, client)
+    )
 };
 
 /// A group's offset for a partition is stored: the next record to read. `client`: who committed it.
 struct OffsetsCommitted {
     static constexpr std::string_view kind_name = "offsets.committed";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int32_t generation = 0;
-    Name client;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("generation", self.generation);
-        visit("client", self.client);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int32_t, generation)
+        (Name, client)
+    )
 };
 
 /// A coordinator forgot a group's committed offset.
 struct OffsetsExpired {
     static constexpr std::string_view kind_name = "offsets.expired";
-    Name group;
-    Partition partition;
-    Offset offset;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+    )
 };
 
 /// A coordinator refused to store an offset.
 struct CommitRejected {
     static constexpr std::string_view kind_name = "commit.rejected";
-    Name group;
-    Partition partition;
-    Offset offset;
-    Name client;
-    core::ErrorCode error = core::ErrorCode::none;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("client", self.client);
-        visit("error", self.error);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (Name, client)
+        (core::ErrorCode, error)
+    )
 };
 
 /// A member of a group learned that a partition is its own from now on.
 struct PartitionAcquired {
     static constexpr std::string_view kind_name = "partition.acquired";
-    Name group;
-    std::int32_t generation = 0;
-    Partition partition;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("generation", self.generation);
-        visit("partition", self.partition);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (std::int32_t, generation)
+        (Partition, partition)
+    )
 };
 
 /// A member of a group gave a partition up; `lost`: it is somebody else's already.
 struct PartitionRevoked {
     static constexpr std::string_view kind_name = "partition.revoked";
-    Name group;
-    std::int32_t generation = 0;
-    Partition partition;
-    bool lost = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("generation", self.generation);
-        visit("partition", self.partition);
-        visit("lost", self.lost);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (std::int32_t, generation)
+        (Partition, partition)
+        (bool, lost)
+    )
 };
 
 /// A consumer leaves its group, because its application has not called poll() for
 /// max.poll.interval.ms (`interval_ms`).
 struct PollOverdue {
     static constexpr std::string_view kind_name = "poll.overdue";
-    Name group;
-    std::int64_t interval_ms = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("interval_ms", self.interval_ms);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (std::int64_t, interval_ms)
+    )
 };
 
 /// A consumer asks its coordinator to store an offset; `automatic`: by enable.auto.commit.
 struct CommitSent {
     static constexpr std::string_view kind_name = "commit.sent";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int32_t correlation_id = 0;
-    bool automatic = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("correlation_id", self.correlation_id);
-        visit("automatic", self.automatic);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int32_t, correlation_id)
+        (bool, automatic)
+    )
 };
 
 /// A consumer learned what became of its commit.
 struct CommitAnswered {
     static constexpr std::string_view kind_name = "commit.answered";
-    Name group;
-    Partition partition;
-    Offset offset;
-    core::ErrorCode error = core::ErrorCode::none;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("error", self.error);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (core::ErrorCode, error)
+    )
 };
 
 }  // namespace brokerscope::core::trace

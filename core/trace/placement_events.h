@@ -11,45 +11,34 @@ namespace brokerscope::core::trace {
 /// ends, `replicas` has the old and the new ones.
 struct ReassignmentStarted {
     static constexpr std::string_view kind_name = "reassignment.started";
-    Partition partition;
-    BrokerList replicas;
-    BrokerList adding;
-    BrokerList removing;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("replicas", self.replicas);
-        visit("adding", self.adding);
-        visit("removing", self.removing);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (BrokerList, replicas)
+        (BrokerList, adding)
+        (BrokerList, removing)
+    )
 };
 
 /// The controller completed or canceled a move. The `removed` brokers delete their logs. A move
 /// that has nothing to copy ends at once, without a `reassignment.started`.
 struct ReassignmentEnded {
     static constexpr std::string_view kind_name = "reassignment.ended";
-    Partition partition;
-    BrokerList replicas;
-    BrokerList removed;
-    BrokerList isr;
-    bool canceled = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("replicas", self.replicas);
-        visit("removed", self.removed);
-        visit("isr", self.isr);
-        visit("canceled", self.canceled);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (BrokerList, replicas)
+        (BrokerList, removed)
+        (BrokerList, isr)
+        (bool, canceled)
+    )
 };
 
 /// From now on a consumer fetches from the follower `replica` (KIP-392); -1: from the leader again.
 struct ReadReplicaChanged {
     static constexpr std::string_view kind_name = "read.replica.changed";
-    Partition partition;
-    BrokerId replica;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("replica", self.replica);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (BrokerId, replica)
+    )
 };
 
 }  // namespace brokerscope::core::trace

@@ -34,107 +34,84 @@ constexpr std::string_view name_of(VoterState state) {
 /// A voter entered a state other than leader. `leader` is the one that it knows in `epoch`, or -1.
 struct VoterChanged {
     static constexpr std::string_view kind_name = "voter.changed";
-    VoterState state = VoterState::unattached;
-    LeaderEpoch epoch;
-    BrokerId leader;
-    static void fields(auto& self, auto&& visit) {
-        visit("state", self.state);
-        visit("epoch", self.epoch);
-        visit("leader", self.leader);
-    }
+    EVENT_FIELDS(
+        (VoterState, state, VoterState::unattached)
+        (LeaderEpoch, epoch)
+        (BrokerId, leader)
+    )
 };
 
 /// A voter granted or rejected a request for its vote or its pre-vote.
 struct VoteCast {
     static constexpr std::string_view kind_name = "vote.cast";
-    BrokerId candidate;
-    LeaderEpoch epoch;
-    bool pre_vote = false;
-    bool granted = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("candidate", self.candidate);
-        visit("epoch", self.epoch);
-        visit("pre_vote", self.pre_vote);
-        visit("granted", self.granted);
-    }
+    EVENT_FIELDS(
+        (BrokerId, candidate)
+        (LeaderEpoch, epoch)
+        (bool, pre_vote)
+        (bool, granted)
+    )
 };
 
 /// A voter won the election of `epoch` with the votes of `voters`. At that moment its log ended at
 /// `log_end_offset`, with a record of `last_epoch`.
 struct QuorumElected {
     static constexpr std::string_view kind_name = "quorum.elected";
-    LeaderEpoch epoch;
-    BrokerList voters;
-    Offset log_end_offset;
-    LeaderEpoch last_epoch;
-    static void fields(auto& self, auto&& visit) {
-        visit("epoch", self.epoch);
-        visit("voters", self.voters);
-        visit("log_end_offset", self.log_end_offset);
-        visit("last_epoch", self.last_epoch);
-    }
+    EVENT_FIELDS(
+        (LeaderEpoch, epoch)
+        (BrokerList, voters)
+        (Offset, log_end_offset)
+        (LeaderEpoch, last_epoch)
+    )
 };
 
 /// The leader committed the first record of its epoch, and now makes decisions.
 struct ControllerActivated {
     static constexpr std::string_view kind_name = "controller.activated";
-    LeaderEpoch epoch;
-    static void fields(auto& self, auto&& visit) { visit("epoch", self.epoch); }
+    EVENT_FIELDS(
+        (LeaderEpoch, epoch)
+    )
 };
 
 /// The active controller wrote a decision to its log. It takes effect when it is committed.
 struct MetadataAppended {
     static constexpr std::string_view kind_name = "metadata.appended";
-    Offset base_offset;
-    std::int32_t count = 0;
-    LeaderEpoch epoch;
-    static void fields(auto& self, auto&& visit) {
-        visit("base_offset", self.base_offset);
-        visit("count", self.count);
-        visit("epoch", self.epoch);
-    }
+    EVENT_FIELDS(
+        (Offset, base_offset)
+        (std::int32_t, count)
+        (LeaderEpoch, epoch)
+    )
 };
 
 /// A voter learned that a batch of its log is committed, and applied it. No-op and control records
 /// are not reported. `epoch` is the one in which the batch was written.
 struct MetadataCommitted {
     static constexpr std::string_view kind_name = "metadata.committed";
-    Offset base_offset;
-    std::int32_t count = 0;
-    LeaderEpoch epoch;
-    ContentHash content;
-    static void fields(auto& self, auto&& visit) {
-        visit("base_offset", self.base_offset);
-        visit("count", self.count);
-        visit("epoch", self.epoch);
-        visit("content", self.content);
-    }
+    EVENT_FIELDS(
+        (Offset, base_offset)
+        (std::int32_t, count)
+        (LeaderEpoch, epoch)
+        (ContentHash, content)
+    )
 };
 
 /// A voter stored a snapshot of the metadata before `end_offset`.
 struct SnapshotWritten {
     static constexpr std::string_view kind_name = "snapshot.written";
-    Offset end_offset;
-    LeaderEpoch epoch;
-    std::int64_t bytes = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("end_offset", self.end_offset);
-        visit("epoch", self.epoch);
-        visit("bytes", self.bytes);
-    }
+    EVENT_FIELDS(
+        (Offset, end_offset)
+        (LeaderEpoch, epoch)
+        (std::int64_t, bytes)
+    )
 };
 
 /// A voter or a broker replaced its metadata with a snapshot, from the leader or from its own disk.
 struct SnapshotLoaded {
     static constexpr std::string_view kind_name = "snapshot.loaded";
-    Offset end_offset;
-    LeaderEpoch epoch;
-    bool fetched = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("end_offset", self.end_offset);
-        visit("epoch", self.epoch);
-        visit("fetched", self.fetched);
-    }
+    EVENT_FIELDS(
+        (Offset, end_offset)
+        (LeaderEpoch, epoch)
+        (bool, fetched)
+    )
 };
 
 }  // namespace brokerscope::core::trace

@@ -28,180 +28,128 @@ constexpr std::string_view name_of(ShareCause cause) {
 /// start offset was stored, and empty otherwise.
 struct ShareLoaded {
     static constexpr std::string_view kind_name = "share.loaded";
-    Name group;
-    Partition partition;
-    Offset start_offset;
-    LeaderEpoch epoch;
-    Name policy;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("start_offset", self.start_offset);
-        visit("epoch", self.epoch);
-        visit("policy", self.policy);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, start_offset)
+        (LeaderEpoch, epoch)
+        (Name, policy)
+    )
 };
 
 /// A broker dropped a share-partition and its locks: it no longer leads, or the last member
 /// disconnected.
 struct ShareUnloaded {
     static constexpr std::string_view kind_name = "share.unloaded";
-    Name group;
-    Partition partition;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+    )
 };
 
 /// A leader locked records for a member. `deliveries` is their delivery count, from 1.
 struct ShareAcquired {
     static constexpr std::string_view kind_name = "share.acquired";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int64_t count = 0;
-    Name client;
-    std::int32_t deliveries = 0;
-    std::int32_t limit = 0;  ///< of deliveries
-    std::int64_t lock_ms = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("count", self.count);
-        visit("client", self.client);
-        visit("deliveries", self.deliveries);
-        visit("limit", self.limit);
-        visit("lock_ms", self.lock_ms);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int64_t, count)
+        (Name, client)
+        (std::int32_t, deliveries)
+        (std::int32_t, limit)  ///< of deliveries
+        (std::int64_t, lock_ms)
+    )
 };
 
 /// A leader restarted the locks of records.
 struct ShareRenewed {
     static constexpr std::string_view kind_name = "share.renewed";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int64_t count = 0;
-    Name client;
-    std::int64_t lock_ms = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("count", self.count);
-        visit("client", self.client);
-        visit("lock_ms", self.lock_ms);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int64_t, count)
+        (Name, client)
+        (std::int64_t, lock_ms)
+    )
 };
 
 /// A leader learned that the share coordinator has stored an accept.
 struct ShareAccepted {
     static constexpr std::string_view kind_name = "share.accepted";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int64_t count = 0;
-    Name client;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("count", self.count);
-        visit("client", self.client);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int64_t, count)
+        (Name, client)
+    )
 };
 
 /// Locked records became available again.
 struct ShareReleased {
     static constexpr std::string_view kind_name = "share.released";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int64_t count = 0;
-    Name client;
-    std::int32_t deliveries = 0;
-    ShareCause why = ShareCause::released;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("count", self.count);
-        visit("client", self.client);
-        visit("deliveries", self.deliveries);
-        visit("why", self.why);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int64_t, count)
+        (Name, client)
+        (std::int32_t, deliveries)
+        (ShareCause, why, ShareCause::released)
+    )
 };
 
 /// Records will not be delivered again, although they were not accepted.
 struct ShareArchived {
     static constexpr std::string_view kind_name = "share.archived";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int64_t count = 0;
-    Name client;
-    std::int32_t deliveries = 0;
-    ShareCause why = ShareCause::released;
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int64_t, count)
+        (Name, client)
+        (std::int32_t, deliveries)
+        (ShareCause, why, ShareCause::released)
+    )
+
     bool is_at_limit() const { return why < ShareCause::rejected; }
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("count", self.count);
-        visit("client", self.client);
-        visit("deliveries", self.deliveries);
-        visit("why", self.why);
-    }
 };
 
 /// All records below `start_offset` are accepted or archived.
 struct ShareAdvanced {
     static constexpr std::string_view kind_name = "share.advanced";
-    Name group;
-    Partition partition;
-    Offset start_offset;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("start_offset", self.start_offset);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, start_offset)
+    )
 };
 
 /// A leader rejected an acknowledgment, or a consumer dropped one that it could not send.
 struct ShareAckFailed {
     static constexpr std::string_view kind_name = "share.ack.failed";
-    Name group;
-    Partition partition;
-    Offset offset;
-    std::int64_t count = 0;
-    Name client;
-    ErrorCode error = ErrorCode::none;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("count", self.count);
-        visit("client", self.client);
-        visit("error", self.error);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (std::int64_t, count)
+        (Name, client)
+        (ErrorCode, error)
+    )
 };
 
 /// A share coordinator discarded progress: for an administrator, or because of a `late` write that
 /// a newer one had overtaken.
 struct ShareReset {
     static constexpr std::string_view kind_name = "share.reset";
-    Name group;
-    Partition partition;
-    Offset start_offset;
-    bool late = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("start_offset", self.start_offset);
-        visit("late", self.late);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, start_offset)
+        (bool, late)
+    )
 };
 
 }  // namespace brokerscope::core::trace

@@ -61,228 +61,167 @@ constexpr std::string_view name_of(TxnCause cause) {
 /// An application began a transaction. What it sends from now on is part of it.
 struct TxnBegun {
     static constexpr std::string_view kind_name = "txn.begun";
-    std::int64_t transaction = 0;
-    Name transactional_id;
-    ProducerId producer_id;
-    ProducerEpoch producer_epoch;
-    static void fields(auto& self, auto&& visit) {
-        visit("transaction", self.transaction);
-        visit("transactional_id", self.transactional_id);
-        visit("producer_id", self.producer_id);
-        visit("producer_epoch", self.producer_epoch);
-    }
+    EVENT_FIELDS(
+        (std::int64_t, transaction)
+        (Name, transactional_id)
+        (ProducerId, producer_id)
+        (ProducerEpoch, producer_epoch)
+    )
 };
 
 /// An application added a group's offset to its transaction.
 struct TxnOffsetSent {
     static constexpr std::string_view kind_name = "txn.offset.sent";
-    std::int64_t transaction = 0;
-    Name group;
-    Partition partition;
-    Offset offset;
-    static void fields(auto& self, auto&& visit) {
-        visit("transaction", self.transaction);
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-    }
+    EVENT_FIELDS(
+        (std::int64_t, transaction)
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+    )
 };
 
 /// An application asked its producer to commit or abort.
 struct TxnEnding {
     static constexpr std::string_view kind_name = "txn.ending";
-    std::int64_t transaction = 0;
-    bool commit = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("transaction", self.transaction);
-        visit("commit", self.commit);
-    }
+    EVENT_FIELDS(
+        (std::int64_t, transaction)
+        (bool, commit)
+    )
 };
 
 /// A producer told its application that the commit or abort succeeded.
 struct TxnEnded {
     static constexpr std::string_view kind_name = "txn.ended";
-    std::int64_t transaction = 0;
-    bool commit = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("transaction", self.transaction);
-        visit("commit", self.commit);
-    }
+    EVENT_FIELDS(
+        (std::int64_t, transaction)
+        (bool, commit)
+    )
 };
 
 /// A producer can only abort its transaction, or (`fatal`) can do nothing more. `transaction` is 0
 /// outside of one.
 struct TxnFailed {
     static constexpr std::string_view kind_name = "txn.failed";
-    std::int64_t transaction = 0;
-    core::ErrorCode error = core::ErrorCode::none;
-    bool fatal = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("transaction", self.transaction);
-        visit("error", self.error);
-        visit("fatal", self.fatal);
-    }
+    EVENT_FIELDS(
+        (std::int64_t, transaction)
+        (core::ErrorCode, error)
+        (bool, fatal)
+    )
 };
 
 /// A coordinator's change to a transactional ID was committed to `__transaction_state`. `client`
 /// asked for it, if anyone did.
 struct TxnChanged {
     static constexpr std::string_view kind_name = "txn.changed";
-    Name transactional_id;
-    ProducerId producer_id;
-    ProducerEpoch producer_epoch;
-    TxnState state = TxnState::empty;
-    TxnCause cause = TxnCause::request;
-    Name client;
-    static void fields(auto& self, auto&& visit) {
-        visit("transactional_id", self.transactional_id);
-        visit("producer_id", self.producer_id);
-        visit("producer_epoch", self.producer_epoch);
-        visit("state", self.state);
-        visit("cause", self.cause);
-        visit("client", self.client);
-    }
+    EVENT_FIELDS(
+        (Name, transactional_id)
+        (ProducerId, producer_id)
+        (ProducerEpoch, producer_epoch)
+        (TxnState, state, TxnState::empty)
+        (TxnCause, cause, TxnCause::request)
+        (Name, client)
+    )
 };
 
 /// A coordinator knows that the transaction needs a marker in `partition`. It follows its
 /// `txn.changed`.
 struct TxnPartitionAdded {
     static constexpr std::string_view kind_name = "txn.partition.added";
-    Name transactional_id;
-    ProducerId producer_id;
-    ProducerEpoch producer_epoch;
-    Partition partition;
-    static void fields(auto& self, auto&& visit) {
-        visit("transactional_id", self.transactional_id);
-        visit("producer_id", self.producer_id);
-        visit("producer_epoch", self.producer_epoch);
-        visit("partition", self.partition);
-    }
+    EVENT_FIELDS(
+        (Name, transactional_id)
+        (ProducerId, producer_id)
+        (ProducerEpoch, producer_epoch)
+        (Partition, partition)
+    )
 };
 
 /// A coordinator rejected a request with an error that a retry cannot fix.
 struct TxnRejected {
     static constexpr std::string_view kind_name = "txn.rejected";
-    Name transactional_id;
-    Name client;
-    core::ApiKey api = core::ApiKey::none;
-    ProducerEpoch producer_epoch;
-    ProducerEpoch current_epoch;
-    core::ErrorCode error = core::ErrorCode::none;
-    static void fields(auto& self, auto&& visit) {
-        visit("transactional_id", self.transactional_id);
-        visit("client", self.client);
-        visit("api", self.api);
-        visit("producer_epoch", self.producer_epoch);
-        visit("current_epoch", self.current_epoch);
-        visit("error", self.error);
-    }
+    EVENT_FIELDS(
+        (Name, transactional_id)
+        (Name, client)
+        (core::ApiKey, api, core::ApiKey::none)
+        (ProducerEpoch, producer_epoch)
+        (ProducerEpoch, current_epoch)
+        (core::ErrorCode, error)
+    )
 };
 
 /// A replica appended the first batch of a transaction. It follows that `batch.appended`.
 struct TxnOpened {
     static constexpr std::string_view kind_name = "txn.opened";
-    Partition partition;
-    ProducerId producer_id;
-    ProducerEpoch producer_epoch;
-    Offset first_offset;
-    Role role = Role::leader;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("producer_id", self.producer_id);
-        visit("producer_epoch", self.producer_epoch);
-        visit("first_offset", self.first_offset);
-        visit("role", self.role);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (ProducerId, producer_id)
+        (ProducerEpoch, producer_epoch)
+        (Offset, first_offset)
+        (Role, role, Role::leader)
+    )
 };
 
 /// A group coordinator appended an offset that waits for its transaction's marker. It follows that
 /// `batch.appended`.
 struct TxnOffsetStored {
     static constexpr std::string_view kind_name = "txn.offset.stored";
-    Name group;
-    Partition partition;
-    Offset offset;
-    ProducerId producer_id;
-    Name client;
-    static void fields(auto& self, auto&& visit) {
-        visit("group", self.group);
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("producer_id", self.producer_id);
-        visit("client", self.client);
-    }
+    EVENT_FIELDS(
+        (Name, group)
+        (Partition, partition)
+        (Offset, offset)
+        (ProducerId, producer_id)
+        (Name, client)
+    )
 };
 
 /// A replica appended a commit or abort marker, which decides the producer's records from
 /// `first_offset` on; -1 if none were open. It follows that `batch.appended`.
 struct MarkerAppended {
     static constexpr std::string_view kind_name = "marker.appended";
-    Partition partition;
-    Offset offset;
-    ProducerId producer_id;
-    ProducerEpoch producer_epoch;
-    bool commit = false;
-    std::int32_t coordinator_epoch = 0;
-    Offset first_offset;
-    ContentHash content;
-    Role role = Role::leader;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("offset", self.offset);
-        visit("producer_id", self.producer_id);
-        visit("producer_epoch", self.producer_epoch);
-        visit("commit", self.commit);
-        visit("coordinator_epoch", self.coordinator_epoch);
-        visit("first_offset", self.first_offset);
-        visit("content", self.content);
-        visit("role", self.role);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (Offset, offset)
+        (ProducerId, producer_id)
+        (ProducerEpoch, producer_epoch)
+        (bool, commit)
+        (std::int32_t, coordinator_epoch)
+        (Offset, first_offset)
+        (ContentHash, content)
+        (Role, role, Role::leader)
+    )
 };
 
 /// A leader rejected a marker because its producer epoch or coordinator epoch is stale.
 struct MarkerRejected {
     static constexpr std::string_view kind_name = "marker.rejected";
-    Partition partition;
-    ProducerId producer_id;
-    ProducerEpoch producer_epoch;
-    bool commit = false;
-    core::ErrorCode error = core::ErrorCode::none;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("producer_id", self.producer_id);
-        visit("producer_epoch", self.producer_epoch);
-        visit("commit", self.commit);
-        visit("error", self.error);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (ProducerId, producer_id)
+        (ProducerEpoch, producer_epoch)
+        (bool, commit)
+        (core::ErrorCode, error)
+    )
 };
 
 /// A transaction holds a leader's last stable offset at `lso`. If `lso` equals `hw`, none does any
 /// more, and it follows the high watermark again.
 struct LsoChanged {
     static constexpr std::string_view kind_name = "lso.changed";
-    Partition partition;
-    Offset lso;
-    Offset hw;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("lso", self.lso);
-        visit("hw", self.hw);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (Offset, lso)
+        (Offset, hw)
+    )
 };
 
 /// A consumer moved its position from `from` to `to` past markers and, with read_committed, records
 /// of aborted transactions.
 struct TxnSkipped {
     static constexpr std::string_view kind_name = "txn.skipped";
-    Partition partition;
-    Offset from;
-    Offset to;
-    static void fields(auto& self, auto&& visit) {
-        visit("partition", self.partition);
-        visit("from", self.from);
-        visit("to", self.to);
-    }
+    EVENT_FIELDS(
+        (Partition, partition)
+        (Offset, from)
+        (Offset, to)
+    )
 };
 
 }  // namespace brokerscope::core::trace

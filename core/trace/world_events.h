@@ -1,9 +1,5 @@
 #pragma once
 // What happens to processes, connections, messages and disks, and what a run does to them.
-//
-// Every event is a past-tense fact that is understandable without another event. `kind_name` is its
-// kind in scenario files and traces; `fields` visits each field by name, in the order in which it
-// is hashed and stored.
 
 #include "core/base/api_key.h"
 #include "core/base/error_code.h"
@@ -51,89 +47,74 @@ constexpr std::string_view name_of(Phase phase) {
 
 /// What the events of one message share: it can be read without the others.
 struct Message {
-    MessageId message;
-    LinkId connection;
-    Name from;
-    Name to;
-    core::ApiKey api = core::ApiKey::none;
-    Kind kind = Kind::request;
-    std::int16_t version = 0;
-    std::int32_t correlation_id = 0;
-    std::int32_t bytes = 0;
-    bool quiet = false;
-    static void fields(auto& self, auto&& visit) {
-        visit("message", self.message);
-        visit("connection", self.connection);
-        visit("from", self.from);
-        visit("to", self.to);
-        visit("api", self.api);
-        visit("kind", self.kind);
-        visit("version", self.version);
-        visit("correlation_id", self.correlation_id);
-        visit("bytes", self.bytes);
-        visit("quiet", self.quiet);
-    }
+    EVENT_FIELDS(
+        (MessageId, message)
+        (LinkId, connection)
+        (Name, from)
+        (Name, to)
+        (core::ApiKey, api, core::ApiKey::none)
+        (Kind, kind, Kind::request)
+        (std::int16_t, version)
+        (std::int32_t, correlation_id)
+        (std::int32_t, bytes)
+        (bool, quiet)
+    )
 };
 
 /// A process began; its state is what its disk holds.
 struct NodeStarted {
     static constexpr std::string_view kind_name = "node.started";
-    std::int32_t incarnation = 0;
-    static void fields(auto& self, auto&& visit) { visit("incarnation", self.incarnation); }
+    EVENT_FIELDS(
+        (std::int32_t, incarnation)
+    )
 };
 
 /// A process ended by itself: in good order, or because its disk failed.
 struct NodeStopped {
     static constexpr std::string_view kind_name = "node.stopped";
-    static void fields(auto&, auto&&) {}
+    EVENT_FIELDS()
 };
 
 /// A process died at once; `power`: the machine too, what was not synced may be gone.
 struct NodeCrashed {
     static constexpr std::string_view kind_name = "node.crashed";
-    bool power = false;
-    static void fields(auto& self, auto&& visit) { visit("power", self.power); }
+    EVENT_FIELDS(
+        (bool, power)
+    )
 };
 
 /// A process stands still: alive, silent, its timers late.
 struct NodePaused {
     static constexpr std::string_view kind_name = "node.paused";
-    static void fields(auto&, auto&&) {}
+    EVENT_FIELDS()
 };
 
 /// A paused process goes on.
 struct NodeResumed {
     static constexpr std::string_view kind_name = "node.resumed";
-    static void fields(auto&, auto&&) {}
+    EVENT_FIELDS()
 };
 
 /// A connection is established.
 struct ConnectionOpened {
     static constexpr std::string_view kind_name = "connection.opened";
-    Name from;
-    Name to;
-    LinkId connection;
-    static void fields(auto& self, auto&& visit) {
-        visit("from", self.from);
-        visit("to", self.to);
-        visit("connection", self.connection);
-    }
+    EVENT_FIELDS(
+        (Name, from)
+        (Name, to)
+        (LinkId, connection)
+    )
 };
 
 /// One end learns that its connection is gone, or closed it; `timed-out`: it was never opened, and
 /// nobody had answered by then.
 struct ConnectionClosed {
     static constexpr std::string_view kind_name = "connection.closed";
-    Name from;
-    Name to;
-    LinkId connection;
-    CloseCause reason = CloseCause::orderly;
-    static void fields(auto& self, auto&& visit) {
-        visit("from", self.from);
-        visit("to", self.to);
-        visit("connection", self.connection);
-        visit("reason", self.reason);
-    }
+    EVENT_FIELDS(
+        (Name, from)
+        (Name, to)
+        (LinkId, connection)
+        (CloseCause, reason, CloseCause::orderly)
+    )
 };
 
 /// A frame left its sender.
@@ -154,125 +135,101 @@ struct MessageLost : Message {
 /// A frame is kept back by a fault.
 struct MessageHeld {
     static constexpr std::string_view kind_name = "message.held";
-    MessageId message;
-    std::int32_t fault = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("message", self.message);
-        visit("fault", self.fault);
-    }
+    EVENT_FIELDS(
+        (MessageId, message)
+        (std::int32_t, fault)
+    )
 };
 
 /// A fault of the scenario acts; `fault` counts from 0 in file order.
 struct FaultFired {
     static constexpr std::string_view kind_name = "fault.fired";
-    std::int32_t fault = 0;
-    Name action;
-    Name target;
-    static void fields(auto& self, auto&& visit) {
-        visit("fault", self.fault);
-        visit("action", self.action);
-        visit("target", self.target);
-    }
+    EVENT_FIELDS(
+        (std::int32_t, fault)
+        (Name, action)
+        (Name, target)
+    )
 };
 
 /// What a fault did something to: one message, or `amount` bytes, or one process.
 struct FaultTouched {
     static constexpr std::string_view kind_name = "fault.touched";
-    std::int32_t fault = 0;
-    Touched what = Touched::message;
-    std::int64_t amount = 0;
-    MessageId message;
-    static void fields(auto& self, auto&& visit) {
-        visit("fault", self.fault);
-        visit("what", self.what);
-        visit("amount", self.amount);
-        visit("message", self.message);
-    }
+    EVENT_FIELDS(
+        (std::int32_t, fault)
+        (Touched, what, Touched::message)
+        (std::int64_t, amount)
+        (MessageId, message)
+    )
 };
 
 /// A fault that lasts came to its end.
 struct FaultEnded {
     static constexpr std::string_view kind_name = "fault.ended";
-    std::int32_t fault = 0;
-    static void fields(auto& self, auto&& visit) { visit("fault", self.fault); }
+    EVENT_FIELDS(
+        (std::int32_t, fault)
+    )
 };
 
 /// From here on `size` bytes of a file survive a power loss.
 struct DiskSynced {
     static constexpr std::string_view kind_name = "disk.synced";
-    Name file;
-    std::int64_t size = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("file", self.file);
-        visit("size", self.size);
-    }
+    EVENT_FIELDS(
+        (Name, file)
+        (std::int64_t, size)
+    )
 };
 
 /// A power loss, or a fault, took `bytes` bytes of a file that ended at `size` before.
 struct DiskLost {
     static constexpr std::string_view kind_name = "disk.lost";
-    Name file;
-    std::int64_t size = 0;
-    std::int64_t bytes = 0;
-    static void fields(auto& self, auto&& visit) {
-        visit("file", self.file);
-        visit("size", self.size);
-        visit("bytes", self.bytes);
-    }
+    EVENT_FIELDS(
+        (Name, file)
+        (std::int64_t, size)
+        (std::int64_t, bytes)
+    )
 };
 
 /// A device keeps something else of `bytes` bytes of a file than it was given. Who wrote them sees
 /// it when they are read from the device: after a power loss, or at once where a bit was flipped.
 struct DiskDamaged {
     static constexpr std::string_view kind_name = "disk.damaged";
-    Name file;
-    std::int64_t position = 0;
-    std::int64_t bytes = 0;
-    Damage how = Damage::dropped;
-    static void fields(auto& self, auto&& visit) {
-        visit("file", self.file);
-        visit("position", self.position);
-        visit("bytes", self.bytes);
-        visit("how", self.how);
-    }
+    EVENT_FIELDS(
+        (Name, file)
+        (std::int64_t, position)
+        (std::int64_t, bytes)
+        (Damage, how, Damage::dropped)
+    )
 };
 
 /// A disk told the process that it did not do what it was asked for.
 struct DiskFailed {
     static constexpr std::string_view kind_name = "disk.failed";
-    Name file;
-    DiskRefusal refusal = DiskRefusal::write;
-    static void fields(auto& self, auto&& visit) {
-        visit("file", self.file);
-        visit("refusal", self.refusal);
-    }
+    EVENT_FIELDS(
+        (Name, file)
+        (DiskRefusal, refusal, DiskRefusal::write)
+    )
 };
 
 /// The run goes on to its next phase.
 struct RunPhase {
     static constexpr std::string_view kind_name = "run.phase";
-    Phase phase = Phase::boot;
-    static void fields(auto& self, auto&& visit) { visit("phase", self.phase); }
+    EVENT_FIELDS(
+        (Phase, phase, Phase::boot)
+    )
 };
 
 /// Periodic exchanges that changed nothing, `exchanges` in a row, folded into one entry. Stands
 /// in a stored trace for the events from `first` on; never emitted.
 struct Idle {
     static constexpr std::string_view kind_name = "idle";
-    Name from;
-    Name to;
-    core::ApiKey api = core::ApiKey::none;
-    std::int64_t exchanges = 0;
-    EventId first;
-    core::Instant until;
-    static void fields(auto& self, auto&& visit) {
-        visit("from", self.from);
-        visit("to", self.to);
-        visit("api", self.api);
-        visit("exchanges", self.exchanges);
-        visit("first", self.first);
-        visit("until", self.until);
-    }
+    EVENT_FIELDS(
+        (Name, from)
+        (Name, to)
+        (core::ApiKey, api, core::ApiKey::none)
+        (std::int64_t, exchanges)
+        (EventId, first)
+        (core::Instant, until)
+    )
 };
 
 }  // namespace brokerscope::core::trace

@@ -4,6 +4,7 @@
 #include "core/broker/handlers/authorized_operations.h"
 #include "core/broker/handlers/offset_topic_ids.h"
 #include "core/broker/share/share_group_handler.h"
+#include "core/protocol/error_response.h"
 #include "core/protocol/transactions/txn_offset_commit.h"
 
 #include <algorithm>
@@ -293,11 +294,9 @@ void GroupHandler::commit_in_transaction(const Request& request, ReplicaManager&
         responder_.answer(id, as_txn_response(response, id.version));
     };
     if (commit.topics.empty()) return reply({});
-    if (commit.group_id.empty())
-        return reply(GroupShard::refuse_commit(commit, ErrorCode::invalid_group_id));
+    if (commit.group_id.empty()) return reply(failed_response(commit, ErrorCode::invalid_group_id));
     Partition* partition = replicas.find(offsets_topic, coordinator_.partition_of(commit.group_id));
-    if (partition == nullptr)
-        return reply(GroupShard::refuse_commit(commit, ErrorCode::not_coordinator));
+    if (partition == nullptr) return reply(failed_response(commit, ErrorCode::not_coordinator));
     CommitTransaction transaction{ProducerId{body->producer_id},
                                   ProducerEpoch{body->producer_epoch}};
     const Caller caller{id.version, std::string(request.client_id), id.client};
@@ -314,9 +313,9 @@ void GroupHandler::commit_in_transaction(const Request& request, ReplicaManager&
              transaction.proof = appends.front().proof;
              if (error == ErrorCode::none)
                  return coordinator_.commit_in(transaction, commit, caller, reply);
-             reply(GroupShard::refuse_commit(commit, error == ErrorCode::network_exception
-                                                         ? ErrorCode::coordinator_load_in_progress
-                                                         : coordinator_error(error)));
+             reply(failed_response(commit, error == ErrorCode::network_exception
+                                               ? ErrorCode::coordinator_load_in_progress
+                                               : coordinator_error(error)));
          }});
 }
 

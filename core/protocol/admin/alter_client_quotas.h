@@ -16,63 +16,41 @@ struct AlterClientQuotasRequest {
     using Response = struct AlterClientQuotasResponse;
 
     struct OpData {
-        std::string key;
-        double value = 0;
-        bool remove = false;  ///< then `value` means nothing
-
-        bool operator==(const OpData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.key);
-            codec.field(self.value);
-            codec.field(self.remove);
-        }
+        WIRE_FIELDS(OpData,
+            (std::string, key)
+            (double, value)
+            (bool, remove)  ///< then `value` means nothing
+        )
     };
 
     struct EntryData {
-        std::vector<QuotaEntityData> entity;
-        std::vector<OpData> ops;
-
-        bool operator==(const EntryData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.entity);
-            codec.field(self.ops);
-        }
+        WIRE_FIELDS(EntryData,
+            (std::vector<QuotaEntityData>, entity)
+            (std::vector<OpData>, ops)
+        )
     };
 
-    std::vector<EntryData> entries;
-    bool validate_only = false;
-
-    bool operator==(const AlterClientQuotasRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.entries);
-        codec.field(self.validate_only);
-    }
+    WIRE_FIELDS(AlterClientQuotasRequest,
+        (std::vector<EntryData>, entries)
+        (bool, validate_only)
+    )
 };
 
 struct AlterClientQuotasResponse {
     static constexpr ApiKey api = ApiKey::alter_client_quotas;
 
     struct EntryData {
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-        std::vector<QuotaEntityData> entity;
-
-        bool operator==(const EntryData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-            codec.field(self.entity);
-        }
+        WIRE_FIELDS(EntryData,
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+            (std::vector<QuotaEntityData>, entity, FROM_REQUEST(entity))
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<EntryData> entries;
-
-    bool operator==(const AlterClientQuotasResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.entries);
-    }
+    WIRE_FIELDS(AlterClientQuotasResponse,
+        (std::int32_t, throttle_time_ms)
+        (std::vector<EntryData>, entries, FROM_REQUEST(entries))
+    )
 };
 
 }  // namespace brokerscope::core

@@ -14,80 +14,51 @@ struct AlterPartitionReassignmentsRequest {
     using Response = struct AlterPartitionReassignmentsResponse;
 
     struct ReassignablePartition {
-        std::int32_t partition_index = 0;
-        std::optional<std::vector<std::int32_t>> replicas;  ///< null: cancel
-
-        bool operator==(const ReassignablePartition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition_index);
-            codec.field(self.replicas);
-        }
+        WIRE_FIELDS(ReassignablePartition,
+            (std::int32_t, partition_index)
+            (std::optional<std::vector<std::int32_t>>, replicas)  ///< null: cancel
+        )
     };
 
     struct ReassignableTopic {
-        std::string name;
-        std::vector<ReassignablePartition> partitions;
-
-        bool operator==(const ReassignableTopic&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(ReassignableTopic,
+            (std::string, name)
+            (std::vector<ReassignablePartition>, partitions)
+        )
     };
 
-    std::int32_t timeout_ms = 60000;
-    bool allow_replication_factor_change = true;
-    std::vector<ReassignableTopic> topics;
-
-    bool operator==(const AlterPartitionReassignmentsRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.timeout_ms);
-        codec.field(self.allow_replication_factor_change, since(1));
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(AlterPartitionReassignmentsRequest,
+        (std::int32_t, timeout_ms, every, 60000)
+        (bool, allow_replication_factor_change, since(1), true)
+        (std::vector<ReassignableTopic>, topics)
+    )
 };
 
 struct AlterPartitionReassignmentsResponse {
     static constexpr ApiKey api = ApiKey::alter_partition_reassignments;
 
     struct ReassignablePartitionResponse {
-        std::int32_t partition_index = 0;
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-
-        bool operator==(const ReassignablePartitionResponse&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition_index);
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-        }
+        WIRE_FIELDS(ReassignablePartitionResponse,
+            (std::int32_t, partition_index)
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+        )
     };
 
     struct ReassignableTopicResponse {
-        std::string name;
-        std::vector<ReassignablePartitionResponse> partitions;
-
-        bool operator==(const ReassignableTopicResponse&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(ReassignableTopicResponse,
+            (std::string, name)
+            (std::vector<ReassignablePartitionResponse>, partitions)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    bool allow_replication_factor_change = true;
-    ErrorCode error_code = ErrorCode::none;
-    std::optional<std::string> error_message;
-    std::vector<ReassignableTopicResponse> responses;
-
-    bool operator==(const AlterPartitionReassignmentsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.allow_replication_factor_change, since(1));
-        codec.field(self.error_code);
-        codec.field(self.error_message);
-        codec.field(self.responses);
-    }
+    WIRE_FIELDS(AlterPartitionReassignmentsResponse,
+        (std::int32_t, throttle_time_ms)
+        (bool, allow_replication_factor_change, since(1), true)
+        (ErrorCode, error_code)
+        (std::optional<std::string>, error_message)
+        (std::vector<ReassignableTopicResponse>, responses)
+    )
 };
 
 }  // namespace brokerscope::core

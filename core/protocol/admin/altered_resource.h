@@ -12,18 +12,12 @@
 namespace brokerscope::core {
 
 struct AlterConfigsResourceResponse {
-    ErrorCode error_code = ErrorCode::none;
-    std::optional<std::string> error_message;
-    std::int8_t resource_type = 0;
-    std::string resource_name;
-
-    bool operator==(const AlterConfigsResourceResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.error_code);
-        codec.field(self.error_message);
-        codec.field(self.resource_type);
-        codec.field(self.resource_name);
-    }
+    WIRE_FIELDS(AlterConfigsResourceResponse,
+        (ErrorCode, error_code)
+        (std::optional<std::string>, error_message)
+        (std::int8_t, resource_type, FROM_REQUEST(resource_type))
+        (std::string, resource_name, FROM_REQUEST(resource_name))
+    )
 };
 
 }  // namespace brokerscope::core

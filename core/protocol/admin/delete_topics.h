@@ -14,54 +14,35 @@ struct DeleteTopicsRequest {
     using Response = struct DeleteTopicsResponse;
 
     struct DeleteTopicState {
-        std::optional<std::string> name;  ///< null: by id
-        Uuid topic_id;                    ///< zero: by name
-
-        bool operator==(const DeleteTopicState&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
-            codec.field(self.topic_id);
-        }
+        WIRE_FIELDS(DeleteTopicState,
+            (std::optional<std::string>, name)  ///< null: by id
+            (Uuid, topic_id)  ///< zero: by name
+        )
     };
 
-    std::vector<DeleteTopicState> topics;
-    std::vector<std::string> topic_names;  ///< before there were ids
-    std::int32_t timeout_ms = 60000;
-
-    bool operator==(const DeleteTopicsRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.topics, since(6));
-        codec.field(self.topic_names, until(5));
-        codec.field(self.timeout_ms);
-    }
+    WIRE_FIELDS(DeleteTopicsRequest,
+        (std::vector<DeleteTopicState>, topics, since(6))
+        (std::vector<std::string>, topic_names, until(5))  ///< before there were ids
+        (std::int32_t, timeout_ms, every, 60000)
+    )
 };
 
 struct DeleteTopicsResponse {
     static constexpr ApiKey api = ApiKey::delete_topics;
 
     struct DeletableTopicResult {
-        std::optional<std::string> name;
-        Uuid topic_id;
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-
-        bool operator==(const DeletableTopicResult&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name, every.nullable_since(6));
-            codec.field(self.topic_id, since(6));
-            codec.field(self.error_code);
-            codec.field(self.error_message, since(5));
-        }
+        WIRE_FIELDS(DeletableTopicResult,
+            (std::optional<std::string>, name, every.nullable_since(6) | FROM_REQUEST(name))
+            (Uuid, topic_id, since(6) | FROM_REQUEST(topic_id))
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message, since(5))
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<DeletableTopicResult> responses;
-
-    bool operator==(const DeleteTopicsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.responses);
-    }
+    WIRE_FIELDS(DeleteTopicsResponse,
+        (std::int32_t, throttle_time_ms)
+        (std::vector<DeletableTopicResult>, responses, FROM_REQUEST(topics))
+    )
 };
 
 }  // namespace brokerscope::core

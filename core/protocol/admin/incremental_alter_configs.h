@@ -16,51 +16,33 @@ struct IncrementalAlterConfigsRequest {
 
     struct AlterConfigsResource {
         struct AlterableConfig {
-            std::string name;
-            std::int8_t config_operation = 0;
-            std::optional<std::string> value;
-
-            bool operator==(const AlterableConfig&) const = default;
-            static void describe(auto& codec, auto& self) {
-                codec.field(self.name);
-                codec.field(self.config_operation);
-                codec.field(self.value);
-            }
+            WIRE_FIELDS(AlterableConfig,
+                (std::string, name)
+                (std::int8_t, config_operation)
+                (std::optional<std::string>, value)
+            )
         };
 
-        std::int8_t resource_type = 0;
-        std::string resource_name;
-        std::vector<AlterableConfig> configs;
-
-        bool operator==(const AlterConfigsResource&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.resource_type);
-            codec.field(self.resource_name);
-            codec.field(self.configs);
-        }
+        WIRE_FIELDS(AlterConfigsResource,
+            (std::int8_t, resource_type)
+            (std::string, resource_name)
+            (std::vector<AlterableConfig>, configs)
+        )
     };
 
-    std::vector<AlterConfigsResource> resources;
-    bool validate_only = false;
-
-    bool operator==(const IncrementalAlterConfigsRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.resources);
-        codec.field(self.validate_only);
-    }
+    WIRE_FIELDS(IncrementalAlterConfigsRequest,
+        (std::vector<AlterConfigsResource>, resources)
+        (bool, validate_only)
+    )
 };
 
 struct IncrementalAlterConfigsResponse {
     static constexpr ApiKey api = ApiKey::incremental_alter_configs;
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<AlterConfigsResourceResponse> responses;
-
-    bool operator==(const IncrementalAlterConfigsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.responses);
-    }
+    WIRE_FIELDS(IncrementalAlterConfigsResponse,
+        (std::int32_t, throttle_time_ms)
+        (std::vector<AlterConfigsResourceResponse>, responses, FROM_REQUEST(resources))
+    )
 };
 
 }  // namespace brokerscope::core

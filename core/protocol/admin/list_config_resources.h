@@ -13,36 +13,26 @@ struct ListConfigResourcesRequest {
     static constexpr ApiKey api = ApiKey::list_config_resources;
     using Response = struct ListConfigResourcesResponse;
 
-    std::vector<std::int8_t> resource_types;  ///< empty: all
-
-    bool operator==(const ListConfigResourcesRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.resource_types, since(1)); }
+    WIRE_FIELDS(ListConfigResourcesRequest,
+        (std::vector<std::int8_t>, resource_types, since(1))  ///< empty: all
+    )
 };
 
 struct ListConfigResourcesResponse {
     static constexpr ApiKey api = ApiKey::list_config_resources;
 
     struct Resource {
-        std::string resource_name;
-        std::int8_t resource_type = 16;
-
-        bool operator==(const Resource&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.resource_name);
-            codec.field(self.resource_type, since(1));
-        }
+        WIRE_FIELDS(Resource,
+            (std::string, resource_name)
+            (std::int8_t, resource_type, since(1), 16)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    ErrorCode error_code = ErrorCode::none;
-    std::vector<Resource> config_resources;
-
-    bool operator==(const ListConfigResourcesResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.error_code);
-        codec.field(self.config_resources);
-    }
+    WIRE_FIELDS(ListConfigResourcesResponse,
+        (std::int32_t, throttle_time_ms)
+        (ErrorCode, error_code)
+        (std::vector<Resource>, config_resources)
+    )
 };
 
 }  // namespace brokerscope::core

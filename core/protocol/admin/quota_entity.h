@@ -11,14 +11,10 @@
 namespace brokerscope::core {
 
 struct QuotaEntityData {
-    std::string entity_type;  ///< `client-id`, `user`, `ip`
-    std::optional<std::string> entity_name;
-
-    bool operator==(const QuotaEntityData&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.entity_type);
-        codec.field(self.entity_name);
-    }
+    WIRE_FIELDS(QuotaEntityData,
+        (std::string, entity_type)  ///< `client-id`, `user`, `ip`
+        (std::optional<std::string>, entity_name)
+    )
 };
 
 }  // namespace brokerscope::core

@@ -13,92 +13,61 @@ struct AssignReplicasToDirsRequest {
     using Response = struct AssignReplicasToDirsResponse;
 
     struct PartitionData {
-        std::int32_t partition_index = 0;
-
-        bool operator==(const PartitionData&) const = default;
-        static void describe(auto& codec, auto& self) { codec.field(self.partition_index); }
+        WIRE_FIELDS(PartitionData,
+            (std::int32_t, partition_index)
+        )
     };
 
     struct TopicData {
-        Uuid topic_id;
-        std::vector<PartitionData> partitions;
-
-        bool operator==(const TopicData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.topic_id);
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(TopicData,
+            (Uuid, topic_id)
+            (std::vector<PartitionData>, partitions)
+        )
     };
 
     struct DirectoryData {
-        Uuid id;
-        std::vector<TopicData> topics;
-
-        bool operator==(const DirectoryData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.id);
-            codec.field(self.topics);
-        }
+        WIRE_FIELDS(DirectoryData,
+            (Uuid, id)
+            (std::vector<TopicData>, topics)
+        )
     };
 
-    std::int32_t broker_id = 0;
-    std::int64_t broker_epoch = -1;
-    std::vector<DirectoryData> directories;
-
-    bool operator==(const AssignReplicasToDirsRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.broker_id);
-        codec.field(self.broker_epoch);
-        codec.field(self.directories);
-    }
+    WIRE_FIELDS(AssignReplicasToDirsRequest,
+        (std::int32_t, broker_id)
+        (std::int64_t, broker_epoch, every, -1)
+        (std::vector<DirectoryData>, directories)
+    )
 };
 
 struct AssignReplicasToDirsResponse {
     static constexpr ApiKey api = ApiKey::assign_replicas_to_dirs;
 
     struct PartitionData {
-        std::int32_t partition_index = 0;
-        ErrorCode error_code = ErrorCode::none;
-
-        bool operator==(const PartitionData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition_index);
-            codec.field(self.error_code);
-        }
+        WIRE_FIELDS(PartitionData,
+            (std::int32_t, partition_index)
+            (ErrorCode, error_code)
+        )
     };
 
     struct TopicData {
-        Uuid topic_id;
-        std::vector<PartitionData> partitions;
-
-        bool operator==(const TopicData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.topic_id);
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(TopicData,
+            (Uuid, topic_id)
+            (std::vector<PartitionData>, partitions)
+        )
     };
 
     struct DirectoryData {
-        Uuid id;
-        std::vector<TopicData> topics;
-
-        bool operator==(const DirectoryData&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.id);
-            codec.field(self.topics);
-        }
+        WIRE_FIELDS(DirectoryData,
+            (Uuid, id)
+            (std::vector<TopicData>, topics)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    ErrorCode error_code = ErrorCode::none;
-    std::vector<DirectoryData> directories;
-
-    bool operator==(const AssignReplicasToDirsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.error_code);
-        codec.field(self.directories);
-    }
+    WIRE_FIELDS(AssignReplicasToDirsResponse,
+        (std::int32_t, throttle_time_ms)
+        (ErrorCode, error_code)
+        (std::vector<DirectoryData>, directories)
+    )
 };
 
 }  // namespace brokerscope::core

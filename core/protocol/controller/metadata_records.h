@@ -23,345 +23,232 @@ struct RegisterBrokerRecord {
     static constexpr std::int16_t version_max = 3;
 
     struct BrokerEndpoint {
-        std::string name;
-        std::string host;
-        std::uint16_t port = 0;
-        std::int16_t security_protocol = 0;
-
-        bool operator==(const BrokerEndpoint&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
-            codec.field(self.host);
-            codec.field(self.port);
-            codec.field(self.security_protocol);
-        }
+        WIRE_FIELDS(BrokerEndpoint,
+            (std::string, name)
+            (std::string, host)
+            (std::uint16_t, port)
+            (std::int16_t, security_protocol)
+        )
     };
 
     struct BrokerFeature {
-        std::string name;
-        std::int16_t min_supported_version = 0;
-        std::int16_t max_supported_version = 0;
-
-        bool operator==(const BrokerFeature&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
-            codec.field(self.min_supported_version);
-            codec.field(self.max_supported_version);
-        }
+        WIRE_FIELDS(BrokerFeature,
+            (std::string, name)
+            (std::int16_t, min_supported_version)
+            (std::int16_t, max_supported_version)
+        )
     };
 
-    std::int32_t broker_id = 0;
-    bool is_migrating_zk_broker = false;
-    Uuid incarnation_id;
-    std::int64_t broker_epoch = 0;  ///< the offset of this very record
-    std::vector<BrokerEndpoint> end_points;
-    std::vector<BrokerFeature> features;
-    std::optional<std::string> rack;
-    bool fenced = true;
-    bool in_controlled_shutdown = false;
-    std::vector<Uuid> log_dirs;
-
-    bool operator==(const RegisterBrokerRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.broker_id);
-        codec.field(self.is_migrating_zk_broker, since(2));
-        codec.field(self.incarnation_id);
-        codec.field(self.broker_epoch);
-        codec.field(self.end_points);
-        codec.field(self.features);
-        codec.field(self.rack);
-        codec.field(self.fenced);
-        codec.field(self.in_controlled_shutdown, since(1));
-        codec.tagged(0, self.log_dirs, since(3));
-    }
+    WIRE_FIELDS(RegisterBrokerRecord,
+        (std::int32_t, broker_id)
+        (bool, is_migrating_zk_broker, since(2))
+        (Uuid, incarnation_id)
+        (std::int64_t, broker_epoch)  ///< the offset of this very record
+        (std::vector<BrokerEndpoint>, end_points)
+        (std::vector<BrokerFeature>, features)
+        (std::optional<std::string>, rack)
+        (bool, fenced, every, true)
+        (bool, in_controlled_shutdown, since(1))
+        (std::vector<Uuid>, log_dirs, tagged(0, since(3)))
+    )
 };
 
 struct UnregisterBrokerRecord {
     static constexpr std::int16_t record_type = 1;
     static constexpr std::int16_t version_max = 0;
 
-    std::int32_t broker_id = 0;
-    std::int64_t broker_epoch = 0;
-
-    bool operator==(const UnregisterBrokerRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.broker_id);
-        codec.field(self.broker_epoch);
-    }
+    WIRE_FIELDS(UnregisterBrokerRecord,
+        (std::int32_t, broker_id)
+        (std::int64_t, broker_epoch)
+    )
 };
 
 struct TopicRecord {
     static constexpr std::int16_t record_type = 2;
     static constexpr std::int16_t version_max = 0;
 
-    std::string name;
-    Uuid topic_id;
-
-    bool operator==(const TopicRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.name);
-        codec.field(self.topic_id);
-    }
+    WIRE_FIELDS(TopicRecord,
+        (std::string, name)
+        (Uuid, topic_id)
+    )
 };
 
 struct PartitionRecord {
     static constexpr std::int16_t record_type = 3;
     static constexpr std::int16_t version_max = 2;
 
-    std::int32_t partition_id = -1;
-    Uuid topic_id;
-    std::vector<std::int32_t> replicas;
-    std::vector<std::int32_t> isr;
-    std::vector<std::int32_t> removing_replicas;
-    std::vector<std::int32_t> adding_replicas;
-    std::int32_t leader = -1;  ///< -1 none
-    std::int8_t leader_recovery_state = 0;
-    std::int32_t leader_epoch = -1;
-    std::int32_t partition_epoch = -1;
-    std::vector<Uuid> directories;
-    std::optional<std::vector<std::int32_t>> eligible_leader_replicas;
-    std::optional<std::vector<std::int32_t>> last_known_elr;
-
-    bool operator==(const PartitionRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.partition_id);
-        codec.field(self.topic_id);
-        codec.field(self.replicas);
-        codec.field(self.isr);
-        codec.field(self.removing_replicas);
-        codec.field(self.adding_replicas);
-        codec.field(self.leader);
-        codec.field(self.leader_epoch);
-        codec.field(self.partition_epoch);
-        codec.field(self.directories, since(1));
-        codec.tagged(0, self.leader_recovery_state, every);
-        codec.tagged(1, self.eligible_leader_replicas, since(2));
-        codec.tagged(2, self.last_known_elr, since(2));
-    }
+    WIRE_FIELDS(PartitionRecord,
+        (std::int32_t, partition_id, every, -1)
+        (Uuid, topic_id)
+        (std::vector<std::int32_t>, replicas)
+        (std::vector<std::int32_t>, isr)
+        (std::vector<std::int32_t>, removing_replicas)
+        (std::vector<std::int32_t>, adding_replicas)
+        (std::int32_t, leader, every, -1)  ///< -1 none
+        (std::int8_t, leader_recovery_state, tagged(0))
+        (std::int32_t, leader_epoch, every, -1)
+        (std::int32_t, partition_epoch, every, -1)
+        (std::vector<Uuid>, directories, since(1))
+        (std::optional<std::vector<std::int32_t>>, eligible_leader_replicas, tagged(1, since(2)))
+        (std::optional<std::vector<std::int32_t>>, last_known_elr, tagged(2, since(2)))
+    )
 };
 
 struct ConfigRecord {
     static constexpr std::int16_t record_type = 4;
     static constexpr std::int16_t version_max = 0;
 
-    std::int8_t resource_type = 0;  ///< 2 topic, 4 broker, 32 group
-    std::string resource_name;
-    std::string name;
-    std::optional<std::string> value;  ///< null removes it
-
-    bool operator==(const ConfigRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.resource_type);
-        codec.field(self.resource_name);
-        codec.field(self.name);
-        codec.field(self.value);
-    }
+    WIRE_FIELDS(ConfigRecord,
+        (std::int8_t, resource_type)  ///< 2 topic, 4 broker, 32 group
+        (std::string, resource_name)
+        (std::string, name)
+        (std::optional<std::string>, value)  ///< null removes it
+    )
 };
 
 struct PartitionChangeRecord {
     static constexpr std::int16_t record_type = 5;
     static constexpr std::int16_t version_max = 2;
 
-    std::int32_t partition_id = -1;
-    Uuid topic_id;
-    std::optional<std::vector<std::int32_t>> isr;  ///< null: unchanged, as in the fields below
-    std::int32_t leader = -2;                      ///< -2 unchanged, -1 none
-    std::optional<std::vector<std::int32_t>> replicas;
-    std::optional<std::vector<std::int32_t>> removing_replicas;
-    std::optional<std::vector<std::int32_t>> adding_replicas;
-    std::int8_t leader_recovery_state = -1;  ///< -1 unchanged
-    std::optional<std::vector<Uuid>> directories;
-    std::optional<std::vector<std::int32_t>> eligible_leader_replicas;
-    std::optional<std::vector<std::int32_t>> last_known_elr;
-
-    bool operator==(const PartitionChangeRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.partition_id);
-        codec.field(self.topic_id);
-        codec.tagged(0, self.isr, every);
-        codec.tagged(1, self.leader, every, -2);
-        codec.tagged(2, self.replicas, every);
-        codec.tagged(3, self.removing_replicas, every);
-        codec.tagged(4, self.adding_replicas, every);
-        codec.tagged(5, self.leader_recovery_state, every, -1);
-        codec.tagged(6, self.eligible_leader_replicas, since(2));
-        codec.tagged(7, self.last_known_elr, since(2));
-        codec.tagged(8, self.directories, since(1));
-    }
+    WIRE_FIELDS(PartitionChangeRecord,
+        (std::int32_t, partition_id, every, -1)
+        (Uuid, topic_id)
+        /// null: unchanged, as in the fields below
+        (std::optional<std::vector<std::int32_t>>, isr, tagged(0))
+        (std::int32_t, leader, tagged(1), -2)  ///< -2 unchanged, -1 none
+        (std::optional<std::vector<std::int32_t>>, replicas, tagged(2))
+        (std::optional<std::vector<std::int32_t>>, removing_replicas, tagged(3))
+        (std::optional<std::vector<std::int32_t>>, adding_replicas, tagged(4))
+        (std::int8_t, leader_recovery_state, tagged(5), -1)  ///< -1 unchanged
+        (std::optional<std::vector<std::int32_t>>, eligible_leader_replicas, tagged(6, since(2)))
+        (std::optional<std::vector<std::int32_t>>, last_known_elr, tagged(7, since(2)))
+        (std::optional<std::vector<Uuid>>, directories, tagged(8, since(1)))
+    )
 };
 
 struct FenceBrokerRecord {
     static constexpr std::int16_t record_type = 7;
     static constexpr std::int16_t version_max = 0;
 
-    std::int32_t id = 0;
-    std::int64_t epoch = 0;
-
-    bool operator==(const FenceBrokerRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.id);
-        codec.field(self.epoch);
-    }
+    WIRE_FIELDS(FenceBrokerRecord,
+        (std::int32_t, id)
+        (std::int64_t, epoch)
+    )
 };
 
 struct UnfenceBrokerRecord {
     static constexpr std::int16_t record_type = 8;
     static constexpr std::int16_t version_max = 0;
 
-    std::int32_t id = 0;
-    std::int64_t epoch = 0;
-
-    bool operator==(const UnfenceBrokerRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.id);
-        codec.field(self.epoch);
-    }
+    WIRE_FIELDS(UnfenceBrokerRecord,
+        (std::int32_t, id)
+        (std::int64_t, epoch)
+    )
 };
 
 struct RemoveTopicRecord {
     static constexpr std::int16_t record_type = 9;
     static constexpr std::int16_t version_max = 0;
 
-    Uuid topic_id;
-
-    bool operator==(const RemoveTopicRecord&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.topic_id); }
+    WIRE_FIELDS(RemoveTopicRecord,
+        (Uuid, topic_id)
+    )
 };
 
 struct FeatureLevelRecord {
     static constexpr std::int16_t record_type = 12;
     static constexpr std::int16_t version_max = 0;
 
-    std::string name;
-    std::int16_t feature_level = 0;
-
-    bool operator==(const FeatureLevelRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.name);
-        codec.field(self.feature_level);
-    }
+    WIRE_FIELDS(FeatureLevelRecord,
+        (std::string, name)
+        (std::int16_t, feature_level)
+    )
 };
 
 struct ClientQuotaRecord {
     static constexpr std::int16_t record_type = 14;
     static constexpr std::int16_t version_max = 0;
 
-    std::vector<QuotaEntityData> entity;
-    std::string key;
-    double value = 0;
-    bool remove = false;  ///< then `value` means nothing
-
-    bool operator==(const ClientQuotaRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.entity);
-        codec.field(self.key);
-        codec.field(self.value);
-        codec.field(self.remove);
-    }
+    WIRE_FIELDS(ClientQuotaRecord,
+        (std::vector<QuotaEntityData>, entity)
+        (std::string, key)
+        (double, value)
+        (bool, remove)  ///< then `value` means nothing
+    )
 };
 
 struct ProducerIdsRecord {
     static constexpr std::int16_t record_type = 15;
     static constexpr std::int16_t version_max = 0;
 
-    std::int32_t broker_id = 0;
-    std::int64_t broker_epoch = -1;
-    std::int64_t next_producer_id = 0;  ///< the first that no broker was given
-
-    bool operator==(const ProducerIdsRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.broker_id);
-        codec.field(self.broker_epoch);
-        codec.field(self.next_producer_id);
-    }
+    WIRE_FIELDS(ProducerIdsRecord,
+        (std::int32_t, broker_id)
+        (std::int64_t, broker_epoch, every, -1)
+        (std::int64_t, next_producer_id)  ///< the first that no broker was given
+    )
 };
 
 struct BrokerRegistrationChangeRecord {
     static constexpr std::int16_t record_type = 17;
     static constexpr std::int16_t version_max = 2;
 
-    std::int32_t broker_id = 0;
-    std::int64_t broker_epoch = 0;
-    std::int8_t fenced = 0;                  ///< -1 unfenced, 0 unchanged, 1 fenced
-    std::int8_t in_controlled_shutdown = 0;  ///< 0 unchanged, 1 begun
-    std::vector<Uuid> log_dirs;
-
-    bool operator==(const BrokerRegistrationChangeRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.broker_id);
-        codec.field(self.broker_epoch);
-        codec.tagged(0, self.fenced, every);
-        codec.tagged(1, self.in_controlled_shutdown, since(1));
-        codec.tagged(2, self.log_dirs, since(2));
-    }
+    WIRE_FIELDS(BrokerRegistrationChangeRecord,
+        (std::int32_t, broker_id)
+        (std::int64_t, broker_epoch)
+        (std::int8_t, fenced, tagged(0))  ///< -1 unfenced, 0 unchanged, 1 fenced
+        (std::int8_t, in_controlled_shutdown, tagged(1, since(1)))  ///< 0 unchanged, 1 begun
+        (std::vector<Uuid>, log_dirs, tagged(2, since(2)))
+    )
 };
 
 struct NoOpRecord {
     static constexpr std::int16_t record_type = 20;
     static constexpr std::int16_t version_max = 0;
 
-    bool operator==(const NoOpRecord&) const = default;
-    static void describe(auto&, auto&) {}
+    WIRE_FIELDS(NoOpRecord)
 };
 
 struct AccessControlEntryRecord {
     static constexpr std::int16_t record_type = 18;
     static constexpr std::int16_t version_max = 0;
 
-    Uuid id;
-    AclBinding acl;
-
-    bool operator==(const AccessControlEntryRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.id);
-        AclBinding::describe(codec, self.acl);
-    }
+    WIRE_FIELDS(AccessControlEntryRecord,
+        (Uuid, id)
+        (AclBinding, acl, flattened)
+    )
 };
 
 struct RemoveAccessControlEntryRecord {
     static constexpr std::int16_t record_type = 19;
     static constexpr std::int16_t version_max = 0;
 
-    Uuid id;
-
-    bool operator==(const RemoveAccessControlEntryRecord&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.id); }
+    WIRE_FIELDS(RemoveAccessControlEntryRecord,
+        (Uuid, id)
+    )
 };
 
 struct UserScramCredentialRecord {
     static constexpr std::int16_t record_type = 11;
     static constexpr std::int16_t version_max = 0;
 
-    std::string name;
-    std::int8_t mechanism = 0;  ///< 1 SCRAM-SHA-256, 2 SCRAM-SHA-512
-    SharedBytes salt;
-    SharedBytes stored_key;
-    SharedBytes server_key;
-    std::int32_t iterations = 0;
-
-    bool operator==(const UserScramCredentialRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.name);
-        codec.field(self.mechanism);
-        codec.field(self.salt);
-        codec.field(self.stored_key);
-        codec.field(self.server_key);
-        codec.field(self.iterations);
-    }
+    WIRE_FIELDS(UserScramCredentialRecord,
+        (std::string, name)
+        (std::int8_t, mechanism)  ///< 1 SCRAM-SHA-256, 2 SCRAM-SHA-512
+        (SharedBytes, salt)
+        (SharedBytes, stored_key)
+        (SharedBytes, server_key)
+        (std::int32_t, iterations)
+    )
 };
 
 struct RemoveUserScramCredentialRecord {
     static constexpr std::int16_t record_type = 22;
     static constexpr std::int16_t version_max = 0;
 
-    std::string name;
-    std::int8_t mechanism = 0;  ///< 1 SCRAM-SHA-256, 2 SCRAM-SHA-512
-
-    bool operator==(const RemoveUserScramCredentialRecord&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.name);
-        codec.field(self.mechanism);
-    }
+    WIRE_FIELDS(RemoveUserScramCredentialRecord,
+        (std::string, name)
+        (std::int8_t, mechanism)  ///< 1 SCRAM-SHA-256, 2 SCRAM-SHA-512
+    )
 };
 
 using MetadataRecord =

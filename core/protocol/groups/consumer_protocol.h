@@ -21,14 +21,10 @@ namespace brokerscope::core {
 
 /// Partitions of one topic.
 struct TopicPartitions {
-    std::string topic;
-    std::vector<std::int32_t> partitions;
-
-    bool operator==(const TopicPartitions&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.topic);
-        codec.field(self.partitions);
-    }
+    WIRE_FIELDS(TopicPartitions,
+        (std::string, topic)
+        (std::vector<std::int32_t>, partitions)
+    )
 };
 
 /// Sorted, a topic once. Java writes what a member owns like this, so that equal sets are equal
@@ -40,33 +36,22 @@ std::vector<TopicPartition> one_by_one(std::span<const TopicPartitions> topics);
 struct ConsumerProtocolSubscription {
     static constexpr std::int16_t version_max = 3;
 
-    std::vector<std::string> topics;
-    std::optional<SharedBytes> user_data;  ///< the assignor's own
-    std::vector<TopicPartitions> owned_partitions;
-    std::int32_t generation_id = -1;  ///< in which `owned_partitions` were given
-    std::optional<std::string> rack_id;
-
-    bool operator==(const ConsumerProtocolSubscription&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.topics);
-        codec.field(self.user_data);
-        codec.field(self.owned_partitions, since(1));
-        codec.field(self.generation_id, since(2));
-        codec.field(self.rack_id, since(3));
-    }
+    WIRE_FIELDS(ConsumerProtocolSubscription,
+        (std::vector<std::string>, topics)
+        (std::optional<SharedBytes>, user_data)  ///< the assignor's own
+        (std::vector<TopicPartitions>, owned_partitions, since(1))
+        (std::int32_t, generation_id, since(2), -1)  ///< in which `owned_partitions` were given
+        (std::optional<std::string>, rack_id, since(3))
+    )
 };
 
 struct ConsumerProtocolAssignment {
     static constexpr std::int16_t version_max = 3;
 
-    std::vector<TopicPartitions> assigned_partitions;
-    std::optional<SharedBytes> user_data;
-
-    bool operator==(const ConsumerProtocolAssignment&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.assigned_partitions);
-        codec.field(self.user_data);
-    }
+    WIRE_FIELDS(ConsumerProtocolAssignment,
+        (std::vector<TopicPartitions>, assigned_partitions)
+        (std::optional<SharedBytes>, user_data)
+    )
 };
 
 /// With the version before it. Pre: 0 <= version <= version_max. Java sorts the topics first.

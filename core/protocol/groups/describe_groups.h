@@ -13,14 +13,10 @@ struct DescribeGroupsRequest {
     static constexpr ApiKey api = ApiKey::describe_groups;
     using Response = struct DescribeGroupsResponse;
 
-    std::vector<std::string> groups;
-    bool include_authorized_operations = false;
-
-    bool operator==(const DescribeGroupsRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.groups);
-        codec.field(self.include_authorized_operations, since(3));
-    }
+    WIRE_FIELDS(DescribeGroupsRequest,
+        (std::vector<std::string>, groups)
+        (bool, include_authorized_operations, since(3))
+    )
 };
 
 struct DescribeGroupsResponse {
@@ -28,54 +24,32 @@ struct DescribeGroupsResponse {
 
     struct DescribedGroup {
         struct DescribedGroupMember {
-            std::string member_id;
-            std::optional<std::string> group_instance_id;
-            std::string client_id;
-            std::string client_host;
-            SharedBytes member_metadata;  ///< of the protocol that the group chose
-            SharedBytes member_assignment;
-
-            bool operator==(const DescribedGroupMember&) const = default;
-            static void describe(auto& codec, auto& self) {
-                codec.field(self.member_id);
-                codec.field(self.group_instance_id, since(4));
-                codec.field(self.client_id);
-                codec.field(self.client_host);
-                codec.field(self.member_metadata);
-                codec.field(self.member_assignment);
-            }
+            WIRE_FIELDS(DescribedGroupMember,
+                (std::string, member_id)
+                (std::optional<std::string>, group_instance_id, since(4))
+                (std::string, client_id)
+                (std::string, client_host)
+                (SharedBytes, member_metadata)  ///< of the protocol that the group chose
+                (SharedBytes, member_assignment)
+            )
         };
 
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-        std::string group_id;
-        std::string group_state;
-        std::string protocol_type;
-        std::string protocol_data;
-        std::vector<DescribedGroupMember> members;
-        std::int32_t authorized_operations = INT32_MIN;
-
-        bool operator==(const DescribedGroup&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.error_code);
-            codec.field(self.error_message, since(6));
-            codec.field(self.group_id);
-            codec.field(self.group_state);
-            codec.field(self.protocol_type);
-            codec.field(self.protocol_data);
-            codec.field(self.members);
-            codec.field(self.authorized_operations, since(3));
-        }
+        WIRE_FIELDS(DescribedGroup,
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message, since(6))
+            (std::string, group_id, FROM_REQUEST(group_id))
+            (std::string, group_state)
+            (std::string, protocol_type)
+            (std::string, protocol_data)
+            (std::vector<DescribedGroupMember>, members)
+            (std::int32_t, authorized_operations, since(3), INT32_MIN)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<DescribedGroup> groups;
-
-    bool operator==(const DescribeGroupsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms, since(1));
-        codec.field(self.groups);
-    }
+    WIRE_FIELDS(DescribeGroupsResponse,
+        (std::int32_t, throttle_time_ms, since(1))
+        (std::vector<DescribedGroup>, groups, FROM_REQUEST(groups))
+    )
 };
 
 }  // namespace brokerscope::core

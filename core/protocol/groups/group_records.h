@@ -24,47 +24,33 @@ namespace brokerscope::core {
 struct OffsetCommitKey {
     static constexpr std::int16_t record_type = 1;
 
-    std::string group;
-    std::string topic;
-    std::int32_t partition = 0;
-
-    bool operator==(const OffsetCommitKey&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group);
-        codec.field(self.topic);
-        codec.field(self.partition);
-    }
+    WIRE_FIELDS(OffsetCommitKey,
+        (std::string, group)
+        (std::string, topic)
+        (std::int32_t, partition)
+    )
 };
 
 struct OffsetCommitValue {
     static constexpr std::int16_t version_max = 4;
     static constexpr std::int16_t first_flexible = 4;
 
-    std::int64_t offset = 0;
-    std::int32_t leader_epoch = -1;  ///< of the last record consumed
-    std::string metadata;
-    std::int64_t commit_timestamp = 0;
-    std::int64_t expire_timestamp = -1;  ///< -1: when the group's offsets do
-    Uuid topic_id;
-
-    bool operator==(const OffsetCommitValue&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.offset);
-        codec.field(self.leader_epoch, since(3));
-        codec.field(self.metadata);
-        codec.field(self.commit_timestamp);
-        codec.field(self.expire_timestamp, between(1, 1));
-        codec.tagged(0, self.topic_id, since(4));
-    }
+    WIRE_FIELDS(OffsetCommitValue,
+        (std::int64_t, offset)
+        (std::int32_t, leader_epoch, since(3), -1)  ///< of the last record consumed
+        (std::string, metadata)
+        (std::int64_t, commit_timestamp)
+        (std::int64_t, expire_timestamp, between(1, 1), -1)  ///< -1: when the group's offsets do
+        (Uuid, topic_id, tagged(0, since(4)))
+    )
 };
 
 struct GroupMetadataKey {
     static constexpr std::int16_t record_type = 2;
 
-    std::string group;
-
-    bool operator==(const GroupMetadataKey&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.group); }
+    WIRE_FIELDS(GroupMetadataKey,
+        (std::string, group)
+    )
 };
 
 struct GroupMetadataValue {
@@ -72,44 +58,26 @@ struct GroupMetadataValue {
     static constexpr std::int16_t first_flexible = 4;
 
     struct MemberMetadata {
-        std::string member_id;
-        std::optional<std::string> group_instance_id;
-        std::string client_id;
-        std::string client_host;
-        std::int32_t rebalance_timeout = -1;
-        std::int32_t session_timeout = 0;
-        SharedBytes subscription;  ///< as in JoinGroup, for `protocol`
-        SharedBytes assignment;    ///< as in SyncGroup
-
-        bool operator==(const MemberMetadata&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.member_id);
-            codec.field(self.group_instance_id, since(3));
-            codec.field(self.client_id);
-            codec.field(self.client_host);
-            codec.field(self.rebalance_timeout, since(1));
-            codec.field(self.session_timeout);
-            codec.field(self.subscription);
-            codec.field(self.assignment);
-        }
+        WIRE_FIELDS(MemberMetadata,
+            (std::string, member_id)
+            (std::optional<std::string>, group_instance_id, since(3))
+            (std::string, client_id)
+            (std::string, client_host)
+            (std::int32_t, rebalance_timeout, since(1), -1)
+            (std::int32_t, session_timeout)
+            (SharedBytes, subscription)  ///< as in JoinGroup, for `protocol`
+            (SharedBytes, assignment)  ///< as in SyncGroup
+        )
     };
 
-    std::string protocol_type;
-    std::int32_t generation = 0;
-    std::optional<std::string> protocol;
-    std::optional<std::string> leader;
-    std::int64_t current_state_timestamp = -1;
-    std::vector<MemberMetadata> members;
-
-    bool operator==(const GroupMetadataValue&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.protocol_type);
-        codec.field(self.generation);
-        codec.field(self.protocol);
-        codec.field(self.leader);
-        codec.field(self.current_state_timestamp, since(2));
-        codec.field(self.members);
-    }
+    WIRE_FIELDS(GroupMetadataValue,
+        (std::string, protocol_type)
+        (std::int32_t, generation)
+        (std::optional<std::string>, protocol)
+        (std::optional<std::string>, leader)
+        (std::int64_t, current_state_timestamp, since(2), -1)
+        (std::vector<MemberMetadata>, members)
+    )
 };
 
 using GroupRecordKey =

@@ -15,56 +15,36 @@ struct LeaveGroupRequest {
     using Response = struct LeaveGroupResponse;
 
     struct MemberIdentity {
-        std::string member_id;
-        std::optional<std::string> group_instance_id;
-        std::optional<std::string> reason;
-
-        bool operator==(const MemberIdentity&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.member_id);
-            codec.field(self.group_instance_id);
-            codec.field(self.reason, since(5));
-        }
+        WIRE_FIELDS(MemberIdentity,
+            (std::string, member_id)
+            (std::optional<std::string>, group_instance_id)
+            (std::optional<std::string>, reason, since(5))
+        )
     };
 
-    std::string group_id;
-    std::string member_id;  ///< until version 2
-    std::vector<MemberIdentity> members;
-
-    bool operator==(const LeaveGroupRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.member_id, until(2));
-        codec.field(self.members, since(3));
-    }
+    WIRE_FIELDS(LeaveGroupRequest,
+        (std::string, group_id)
+        (std::string, member_id, until(2))  ///< until version 2
+        (std::vector<MemberIdentity>, members, since(3))
+    )
 };
 
 struct LeaveGroupResponse {
     static constexpr ApiKey api = ApiKey::leave_group;
 
     struct MemberResponse {
-        std::string member_id;
-        std::optional<std::string> group_instance_id;
-        ErrorCode error_code = ErrorCode::none;
-
-        bool operator==(const MemberResponse&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.member_id);
-            codec.field(self.group_instance_id);
-            codec.field(self.error_code);
-        }
+        WIRE_FIELDS(MemberResponse,
+            (std::string, member_id)
+            (std::optional<std::string>, group_instance_id)
+            (ErrorCode, error_code)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    ErrorCode error_code = ErrorCode::none;
-    std::vector<MemberResponse> members;
-
-    bool operator==(const LeaveGroupResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms, since(1));
-        codec.field(self.error_code);
-        codec.field(self.members, since(3));
-    }
+    WIRE_FIELDS(LeaveGroupResponse,
+        (std::int32_t, throttle_time_ms, since(1))
+        (ErrorCode, error_code)
+        (std::vector<MemberResponse>, members, since(3))
+    )
 };
 
 }  // namespace brokerscope::core

@@ -14,30 +14,21 @@ struct OffsetDeleteRequest {
 
     struct OffsetDeleteRequestTopic {
         struct OffsetDeleteRequestPartition {
-            std::int32_t partition_index = 0;
-
-            bool operator==(const OffsetDeleteRequestPartition&) const = default;
-            static void describe(auto& codec, auto& self) { codec.field(self.partition_index); }
+            WIRE_FIELDS(OffsetDeleteRequestPartition,
+                (std::int32_t, partition_index)
+            )
         };
 
-        std::string name;
-        std::vector<OffsetDeleteRequestPartition> partitions;
-
-        bool operator==(const OffsetDeleteRequestTopic&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(OffsetDeleteRequestTopic,
+            (std::string, name)
+            (std::vector<OffsetDeleteRequestPartition>, partitions)
+        )
     };
 
-    std::string group_id;
-    std::vector<OffsetDeleteRequestTopic> topics;
-
-    bool operator==(const OffsetDeleteRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(OffsetDeleteRequest,
+        (std::string, group_id)
+        (std::vector<OffsetDeleteRequestTopic>, topics)
+    )
 };
 
 struct OffsetDeleteResponse {
@@ -45,36 +36,23 @@ struct OffsetDeleteResponse {
 
     struct OffsetDeleteResponseTopic {
         struct OffsetDeleteResponsePartition {
-            std::int32_t partition_index = 0;
-            ErrorCode error_code = ErrorCode::none;
-
-            bool operator==(const OffsetDeleteResponsePartition&) const = default;
-            static void describe(auto& codec, auto& self) {
-                codec.field(self.partition_index);
-                codec.field(self.error_code);
-            }
+            WIRE_FIELDS(OffsetDeleteResponsePartition,
+                (std::int32_t, partition_index)
+                (ErrorCode, error_code)
+            )
         };
 
-        std::string name;
-        std::vector<OffsetDeleteResponsePartition> partitions;
-
-        bool operator==(const OffsetDeleteResponseTopic&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(OffsetDeleteResponseTopic,
+            (std::string, name)
+            (std::vector<OffsetDeleteResponsePartition>, partitions)
+        )
     };
 
-    ErrorCode error_code = ErrorCode::none;
-    std::int32_t throttle_time_ms = 0;
-    std::vector<OffsetDeleteResponseTopic> topics;
-
-    bool operator==(const OffsetDeleteResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.error_code);
-        codec.field(self.throttle_time_ms);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(OffsetDeleteResponse,
+        (ErrorCode, error_code)
+        (std::int32_t, throttle_time_ms)
+        (std::vector<OffsetDeleteResponseTopic>, topics)
+    )
 };
 
 }  // namespace brokerscope::core

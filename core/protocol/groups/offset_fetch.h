@@ -18,45 +18,29 @@ struct OffsetFetchRequest {
     using Response = struct OffsetFetchResponse;
 
     struct OffsetFetchRequestTopic {
-        std::string name;
-        std::vector<std::int32_t> partition_indexes;
-        Uuid topic_id = {};
-
-        bool operator==(const OffsetFetchRequestTopic&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name, until(9));
-            codec.field(self.topic_id, since(10));
-            codec.field(self.partition_indexes);
-        }
+        WIRE_FIELDS(OffsetFetchRequestTopic,
+            (std::string, name, until(9))
+            (Uuid, topic_id, since(10))
+            (std::vector<std::int32_t>, partition_indexes)
+        )
     };
 
     struct OffsetFetchRequestGroup {
-        std::string group_id;
-        std::optional<std::string> member_id;
-        std::int32_t member_epoch = -1;
-        std::optional<std::vector<OffsetFetchRequestTopic>> topics{std::in_place};
-
-        bool operator==(const OffsetFetchRequestGroup&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.group_id);
-            codec.field(self.member_id, since(9));
-            codec.field(self.member_epoch, since(9));
-            codec.field(self.topics);
-        }
+        WIRE_FIELDS(OffsetFetchRequestGroup,
+            (std::string, group_id)
+            (std::optional<std::string>, member_id, since(9))
+            (std::int32_t, member_epoch, since(9), -1)
+            (std::optional<std::vector<OffsetFetchRequestTopic>>, topics, every, std::in_place)
+        )
     };
 
-    std::string group_id;
-    std::optional<std::vector<OffsetFetchRequestTopic>> topics{std::in_place};
-    std::vector<OffsetFetchRequestGroup> groups;
-    bool require_stable = false;  ///< wait for open transactions (KIP-447)
-
-    bool operator==(const OffsetFetchRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id, until(7));
-        codec.field(self.topics, until(7).nullable_since(2));
-        codec.field(self.groups, since(8));
-        codec.field(self.require_stable, since(7));
-    }
+    WIRE_FIELDS(OffsetFetchRequest,
+        (std::string, group_id, until(7))
+        (std::optional<std::vector<OffsetFetchRequestTopic>>, topics,
+         until(7).nullable_since(2), std::in_place)
+        (std::vector<OffsetFetchRequestGroup>, groups, since(8))
+        (bool, require_stable, since(7))  ///< wait for open transactions (KIP-447)
+    )
 };
 
 struct OffsetFetchResponse {
@@ -64,59 +48,36 @@ struct OffsetFetchResponse {
 
     struct OffsetFetchResponseTopic {
         struct OffsetFetchResponsePartition {
-            std::int32_t partition_index = 0;
-            std::int64_t committed_offset = 0;
-            std::int32_t committed_leader_epoch = -1;
-            std::optional<std::string> metadata;
-            ErrorCode error_code = ErrorCode::none;
-
-            bool operator==(const OffsetFetchResponsePartition&) const = default;
-            static void describe(auto& codec, auto& self) {
-                codec.field(self.partition_index);
-                codec.field(self.committed_offset);
-                codec.field(self.committed_leader_epoch, since(5));
-                codec.field(self.metadata);
-                codec.field(self.error_code);
-            }
+            WIRE_FIELDS(OffsetFetchResponsePartition,
+                (std::int32_t, partition_index, FROM_REQUEST(partition_index))
+                (std::int64_t, committed_offset)
+                (std::int32_t, committed_leader_epoch, since(5), -1)
+                (std::optional<std::string>, metadata)
+                (ErrorCode, error_code)
+            )
         };
 
-        std::string name;
-        std::vector<OffsetFetchResponsePartition> partitions;
-        Uuid topic_id = {};
-
-        bool operator==(const OffsetFetchResponseTopic&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name, until(9));
-            codec.field(self.topic_id, since(10));
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(OffsetFetchResponseTopic,
+            (std::string, name, until(9) | FROM_REQUEST(name))
+            (Uuid, topic_id, since(10))
+            (std::vector<OffsetFetchResponsePartition>, partitions, FROM_REQUEST(partition_indexes))
+        )
     };
 
     struct OffsetFetchResponseGroup {
-        std::string group_id;
-        std::vector<OffsetFetchResponseTopic> topics;
-        ErrorCode error_code = ErrorCode::none;
-
-        bool operator==(const OffsetFetchResponseGroup&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.group_id);
-            codec.field(self.topics);
-            codec.field(self.error_code);
-        }
+        WIRE_FIELDS(OffsetFetchResponseGroup,
+            (std::string, group_id, FROM_REQUEST(group_id))
+            (std::vector<OffsetFetchResponseTopic>, topics)
+            (ErrorCode, error_code)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<OffsetFetchResponseTopic> topics;
-    ErrorCode error_code = ErrorCode::none;
-    std::vector<OffsetFetchResponseGroup> groups;
-
-    bool operator==(const OffsetFetchResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms, since(3));
-        codec.field(self.topics, until(7));
-        codec.field(self.error_code, between(2, 7));
-        codec.field(self.groups, since(8));
-    }
+    WIRE_FIELDS(OffsetFetchResponse,
+        (std::int32_t, throttle_time_ms, since(3))
+        (std::vector<OffsetFetchResponseTopic>, topics, until(7) | FROM_REQUEST(topics))
+        (ErrorCode, error_code, between(2, 7))
+        (std::vector<OffsetFetchResponseGroup>, groups, since(8) | FROM_REQUEST(groups))
+    )
 };
 
 }  // namespace brokerscope::core

@@ -14,53 +14,33 @@ struct SyncGroupRequest {
     using Response = struct SyncGroupResponse;
 
     struct SyncGroupRequestAssignment {
-        std::string member_id;
-        SharedBytes assignment;  ///< consumers: an assignment (consumer_protocol.h)
-
-        bool operator==(const SyncGroupRequestAssignment&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.member_id);
-            codec.field(self.assignment);
-        }
+        WIRE_FIELDS(SyncGroupRequestAssignment,
+            (std::string, member_id)
+            (SharedBytes, assignment)  ///< consumers: an assignment (consumer_protocol.h)
+        )
     };
 
-    std::string group_id;
-    std::int32_t generation_id = 0;
-    std::string member_id;
-    std::optional<std::string> group_instance_id;
-    std::optional<std::string> protocol_type;
-    std::optional<std::string> protocol_name;
-    std::vector<SyncGroupRequestAssignment> assignments;  ///< of the leader; others send none
-
-    bool operator==(const SyncGroupRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.generation_id);
-        codec.field(self.member_id);
-        codec.field(self.group_instance_id, since(3));
-        codec.field(self.protocol_type, since(5));
-        codec.field(self.protocol_name, since(5));
-        codec.field(self.assignments);
-    }
+    WIRE_FIELDS(SyncGroupRequest,
+        (std::string, group_id)
+        (std::int32_t, generation_id)
+        (std::string, member_id)
+        (std::optional<std::string>, group_instance_id, since(3))
+        (std::optional<std::string>, protocol_type, since(5))
+        (std::optional<std::string>, protocol_name, since(5))
+        (std::vector<SyncGroupRequestAssignment>, assignments)  ///< of the leader; others send none
+    )
 };
 
 struct SyncGroupResponse {
     static constexpr ApiKey api = ApiKey::sync_group;
 
-    std::int32_t throttle_time_ms = 0;
-    ErrorCode error_code = ErrorCode::none;
-    std::optional<std::string> protocol_type;
-    std::optional<std::string> protocol_name;
-    SharedBytes assignment;  ///< consumers: an assignment (consumer_protocol.h)
-
-    bool operator==(const SyncGroupResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms, since(1));
-        codec.field(self.error_code);
-        codec.field(self.protocol_type, since(5));
-        codec.field(self.protocol_name, since(5));
-        codec.field(self.assignment);
-    }
+    WIRE_FIELDS(SyncGroupResponse,
+        (std::int32_t, throttle_time_ms, since(1))
+        (ErrorCode, error_code)
+        (std::optional<std::string>, protocol_type, since(5))
+        (std::optional<std::string>, protocol_name, since(5))
+        (SharedBytes, assignment)  ///< consumers: an assignment (consumer_protocol.h)
+    )
 };
 
 }  // namespace brokerscope::core

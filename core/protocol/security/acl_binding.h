@@ -2,6 +2,8 @@
 // An ACL and a filter for ACLs, with the fields in the order that all messages and records share.
 // The numbers are those of ResourceType, PatternType, AclOperation and AclPermissionType in Kafka.
 
+#include "core/protocol/codec.h"
+
 #include <compare>
 #include <cstdint>
 #include <optional>
@@ -46,46 +48,30 @@ enum class AclPermission : std::int8_t { unknown, any, deny, allow };
 inline constexpr std::string_view cluster_resource_name = "kafka-cluster";
 
 struct AclBinding {
-    ResourceType resource_type = ResourceType::unknown;
-    std::string resource_name;
-    PatternType pattern_type = PatternType::literal;
-    std::string principal;
-    std::string host;
-    AclOperation operation = AclOperation::unknown;
-    AclPermission permission = AclPermission::unknown;
-
     auto operator<=>(const AclBinding&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.resource_type);
-        codec.field(self.resource_name);
-        codec.field(self.pattern_type);
-        codec.field(self.principal);
-        codec.field(self.host);
-        codec.field(self.operation);
-        codec.field(self.permission);
-    }
+
+    WIRE_FIELDS(AclBinding,
+        (ResourceType, resource_type, every, ResourceType::unknown)
+        (std::string, resource_name)
+        (PatternType, pattern_type, every, PatternType::literal)
+        (std::string, principal)
+        (std::string, host)
+        (AclOperation, operation, every, AclOperation::unknown)
+        (AclPermission, permission, every, AclPermission::unknown)
+    )
 };
 
 /// Null and `any` match everything.
 struct AclFilter {
-    ResourceType resource_type = ResourceType::any;
-    std::optional<std::string> resource_name;
-    PatternType pattern_type = PatternType::any;
-    std::optional<std::string> principal;
-    std::optional<std::string> host;
-    AclOperation operation = AclOperation::any;
-    AclPermission permission = AclPermission::any;
-
-    bool operator==(const AclFilter&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.resource_type);
-        codec.field(self.resource_name);
-        codec.field(self.pattern_type);
-        codec.field(self.principal);
-        codec.field(self.host);
-        codec.field(self.operation);
-        codec.field(self.permission);
-    }
+    WIRE_FIELDS(AclFilter,
+        (ResourceType, resource_type, every, ResourceType::any)
+        (std::optional<std::string>, resource_name)
+        (PatternType, pattern_type, every, PatternType::any)
+        (std::optional<std::string>, principal)
+        (std::optional<std::string>, host)
+        (AclOperation, operation, every, AclOperation::any)
+        (AclPermission, permission, every, AclPermission::any)
+    )
 };
 
 }  // namespace brokerscope::core

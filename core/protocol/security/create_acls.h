@@ -14,34 +14,25 @@ struct CreateAclsRequest {
     static constexpr ApiKey api = ApiKey::create_acls;
     using Response = struct CreateAclsResponse;
 
-    std::vector<AclBinding> creations;
-
-    bool operator==(const CreateAclsRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.creations); }
+    WIRE_FIELDS(CreateAclsRequest,
+        (std::vector<AclBinding>, creations)
+    )
 };
 
 struct CreateAclsResponse {
     static constexpr ApiKey api = ApiKey::create_acls;
 
     struct Result {
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-
-        bool operator==(const Result&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-        }
+        WIRE_FIELDS(Result,
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<Result> results;
-
-    bool operator==(const CreateAclsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.results);
-    }
+    WIRE_FIELDS(CreateAclsResponse,
+        (std::int32_t, throttle_time_ms)
+        (std::vector<Result>, results, FROM_REQUEST(creations))
+    )
 };
 
 }  // namespace brokerscope::core

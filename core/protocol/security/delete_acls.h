@@ -14,49 +14,34 @@ struct DeleteAclsRequest {
     static constexpr ApiKey api = ApiKey::delete_acls;
     using Response = struct DeleteAclsResponse;
 
-    std::vector<AclFilter> filters;
-
-    bool operator==(const DeleteAclsRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.filters); }
+    WIRE_FIELDS(DeleteAclsRequest,
+        (std::vector<AclFilter>, filters)
+    )
 };
 
 struct DeleteAclsResponse {
     static constexpr ApiKey api = ApiKey::delete_acls;
 
     struct MatchingAcl {
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-        AclBinding acl;
-
-        bool operator==(const MatchingAcl&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-            AclBinding::describe(codec, self.acl);
-        }
+        WIRE_FIELDS(MatchingAcl,
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+            (AclBinding, acl, flattened)
+        )
     };
 
     struct FilterResult {
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-        std::vector<MatchingAcl> matching_acls;
-
-        bool operator==(const FilterResult&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-            codec.field(self.matching_acls);
-        }
+        WIRE_FIELDS(FilterResult,
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+            (std::vector<MatchingAcl>, matching_acls)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<FilterResult> filter_results;
-
-    bool operator==(const DeleteAclsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.filter_results);
-    }
+    WIRE_FIELDS(DeleteAclsResponse,
+        (std::int32_t, throttle_time_ms)
+        (std::vector<FilterResult>, filter_results, FROM_REQUEST(filters))
+    )
 };
 
 }  // namespace brokerscope::core

@@ -14,59 +14,41 @@ struct DescribeUserScramCredentialsRequest {
     using Response = struct DescribeUserScramCredentialsResponse;
 
     struct UserName {
-        std::string name;
-
-        bool operator==(const UserName&) const = default;
-        static void describe(auto& codec, auto& self) { codec.field(self.name); }
+        WIRE_FIELDS(UserName,
+            (std::string, name)
+        )
     };
 
-    std::optional<std::vector<UserName>> users;  ///< null or empty: all
-
-    bool operator==(const DescribeUserScramCredentialsRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.users); }
+    WIRE_FIELDS(DescribeUserScramCredentialsRequest,
+        (std::optional<std::vector<UserName>>, users)  ///< null or empty: all
+    )
 };
 
 struct DescribeUserScramCredentialsResponse {
     static constexpr ApiKey api = ApiKey::describe_user_scram_credentials;
 
     struct CredentialInfo {
-        std::int8_t mechanism = 0;  ///< 1 SCRAM-SHA-256, 2 SCRAM-SHA-512
-        std::int32_t iterations = 0;
-
-        bool operator==(const CredentialInfo&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.mechanism);
-            codec.field(self.iterations);
-        }
+        WIRE_FIELDS(CredentialInfo,
+            (std::int8_t, mechanism)  ///< 1 SCRAM-SHA-256, 2 SCRAM-SHA-512
+            (std::int32_t, iterations)
+        )
     };
 
     struct Result {
-        std::string user;
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message;
-        std::vector<CredentialInfo> credential_infos;
-
-        bool operator==(const Result&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.user);
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-            codec.field(self.credential_infos);
-        }
+        WIRE_FIELDS(Result,
+            (std::string, user)
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+            (std::vector<CredentialInfo>, credential_infos)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    ErrorCode error_code = ErrorCode::none;
-    std::optional<std::string> error_message;
-    std::vector<Result> results;
-
-    bool operator==(const DescribeUserScramCredentialsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.error_code);
-        codec.field(self.error_message);
-        codec.field(self.results);
-    }
+    WIRE_FIELDS(DescribeUserScramCredentialsResponse,
+        (std::int32_t, throttle_time_ms)
+        (ErrorCode, error_code)
+        (std::optional<std::string>, error_message)
+        (std::vector<Result>, results)
+    )
 };
 
 }  // namespace brokerscope::core

@@ -7,6 +7,7 @@
 // identity.
 
 #include "core/base/bytes.h"
+#include "core/protocol/codec.h"
 
 #include <optional>
 #include <string>
@@ -15,16 +16,11 @@ namespace brokerscope::core {
 
 /// The defaults describe a connection without such a frame.
 struct PeerIdentity {
-    std::string principal = "User:ANONYMOUS";
-    std::string host = "127.0.0.1";
-    bool is_trusted = false;  ///< the server's own requests, which are a super user's
-
-    bool operator==(const PeerIdentity&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.principal);
-        codec.field(self.host);
-        codec.field(self.is_trusted);
-    }
+    WIRE_FIELDS(PeerIdentity,
+        (std::string, principal, every, "User:ANONYMOUS")
+        (std::string, host, every, "127.0.0.1")
+        (bool, is_trusted)  ///< the server's own requests, which are a super user's
+    )
 };
 
 /// Of the frame and of its response. Clients count upward from 0.

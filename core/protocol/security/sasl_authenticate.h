@@ -12,27 +12,20 @@ struct SaslAuthenticateRequest {
     static constexpr ApiKey api = ApiKey::sasl_authenticate;
     using Response = struct SaslAuthenticateResponse;
 
-    SharedBytes auth_bytes;
-
-    bool operator==(const SaslAuthenticateRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.auth_bytes); }
+    WIRE_FIELDS(SaslAuthenticateRequest,
+        (SharedBytes, auth_bytes)
+    )
 };
 
 struct SaslAuthenticateResponse {
     static constexpr ApiKey api = ApiKey::sasl_authenticate;
 
-    ErrorCode error_code = ErrorCode::none;
-    std::optional<std::string> error_message;
-    SharedBytes auth_bytes;
-    std::int64_t session_lifetime_ms = 0;  ///< 0: unlimited
-
-    bool operator==(const SaslAuthenticateResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.error_code);
-        codec.field(self.error_message);
-        codec.field(self.auth_bytes);
-        codec.field(self.session_lifetime_ms, since(1));
-    }
+    WIRE_FIELDS(SaslAuthenticateResponse,
+        (ErrorCode, error_code)
+        (std::optional<std::string>, error_message)
+        (SharedBytes, auth_bytes)
+        (std::int64_t, session_lifetime_ms, since(1))  ///< 0: unlimited
+    )
 };
 
 }  // namespace brokerscope::core

@@ -13,23 +13,18 @@ struct SaslHandshakeRequest {
     static constexpr ApiKey api = ApiKey::sasl_handshake;
     using Response = struct SaslHandshakeResponse;
 
-    std::string mechanism;
-
-    bool operator==(const SaslHandshakeRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.mechanism); }
+    WIRE_FIELDS(SaslHandshakeRequest,
+        (std::string, mechanism)
+    )
 };
 
 struct SaslHandshakeResponse {
     static constexpr ApiKey api = ApiKey::sasl_handshake;
 
-    ErrorCode error_code = ErrorCode::none;
-    std::vector<std::string> mechanisms;
-
-    bool operator==(const SaslHandshakeResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.error_code);
-        codec.field(self.mechanisms);
-    }
+    WIRE_FIELDS(SaslHandshakeResponse,
+        (ErrorCode, error_code)
+        (std::vector<std::string>, mechanisms)
+    )
 };
 
 }  // namespace brokerscope::core

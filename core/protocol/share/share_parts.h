@@ -27,14 +27,10 @@ inline constexpr std::int32_t share_closing_epoch = -1;
 
 template <class Part>
 struct ShareTopic {
-    Uuid topic_id = {};
-    std::vector<Part> partitions = {};
-
-    bool operator==(const ShareTopic&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.topic_id);
-        codec.field(self.partitions);
-    }
+    WIRE_FIELDS(ShareTopic,
+        (Uuid, topic_id)
+        (std::vector<Part>, partitions)
+    )
 };
 
 /// Appends `part`, and starts a new topic unless the last one is `topic_id`.
@@ -47,45 +43,29 @@ Part& add_partition(std::vector<ShareTopic<Part>>& topics, const Uuid& topic_id,
 using ShareAssignment = std::vector<ShareTopic<std::int32_t>>;
 
 struct NamedShareTopic {
-    Uuid topic_id = {};
-    std::string topic_name = {};
-    std::vector<std::int32_t> partitions = {};
-
-    bool operator==(const NamedShareTopic&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.topic_id);
-        codec.field(self.topic_name);
-        codec.field(self.partitions);
-    }
+    WIRE_FIELDS(NamedShareTopic,
+        (Uuid, topic_id)
+        (std::string, topic_name)
+        (std::vector<std::int32_t>, partitions)
+    )
 };
 
 /// The stored state of a range of offsets. An acquisition is never stored.
 struct StateBatch {
-    std::int64_t first_offset = 0;
-    std::int64_t last_offset = 0;
-    std::int8_t delivery_state = 0;
-    std::int16_t delivery_count = 0;
-
-    bool operator==(const StateBatch&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.first_offset);
-        codec.field(self.last_offset);
-        codec.field(self.delivery_state);
-        codec.field(self.delivery_count);
-    }
+    WIRE_FIELDS(StateBatch,
+        (std::int64_t, first_offset)
+        (std::int64_t, last_offset)
+        (std::int8_t, delivery_state)
+        (std::int16_t, delivery_count)
+    )
 };
 
 struct SharePartitionResult {
-    std::int32_t partition = 0;
-    ErrorCode error_code = ErrorCode::none;
-    std::optional<std::string> error_message = {};
-
-    bool operator==(const SharePartitionResult&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.partition);
-        codec.field(self.error_code);
-        codec.field(self.error_message);
-    }
+    WIRE_FIELDS(SharePartitionResult,
+        (std::int32_t, partition)
+        (ErrorCode, error_code)
+        (std::optional<std::string>, error_message)
+    )
 };
 
 /// The message for an error that needs no more than its name.

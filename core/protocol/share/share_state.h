@@ -11,26 +11,17 @@ struct InitializeShareGroupStateRequest {
     using Response = struct InitializeShareGroupStateResponse;
 
     struct Partition {
-        std::int32_t partition = 0;
-        std::int32_t state_epoch = 0;
-        std::int64_t start_offset = 0;
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition);
-            codec.field(self.state_epoch);
-            codec.field(self.start_offset);
-        }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition)
+            (std::int32_t, state_epoch)
+            (std::int64_t, start_offset)
+        )
     };
 
-    std::string group_id = {};
-    std::vector<ShareTopic<Partition>> topics = {};
-
-    bool operator==(const InitializeShareGroupStateRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(InitializeShareGroupStateRequest,
+        (std::string, group_id)
+        (std::vector<ShareTopic<Partition>>, topics)
+    )
 };
 
 struct InitializeShareGroupStateResponse {
@@ -38,10 +29,9 @@ struct InitializeShareGroupStateResponse {
 
     using Partition = SharePartitionResult;
 
-    std::vector<ShareTopic<Partition>> results = {};
-
-    bool operator==(const InitializeShareGroupStateResponse&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.results); }
+    WIRE_FIELDS(InitializeShareGroupStateResponse,
+        (std::vector<ShareTopic<Partition>>, results)
+    )
 };
 
 struct ReadShareGroupStateRequest {
@@ -49,52 +39,35 @@ struct ReadShareGroupStateRequest {
     using Response = struct ReadShareGroupStateResponse;
 
     struct Partition {
-        std::int32_t partition = 0;
-        std::int32_t leader_epoch = 0;
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition);
-            codec.field(self.leader_epoch);
-        }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition)
+            (std::int32_t, leader_epoch)
+        )
     };
 
-    std::string group_id = {};
-    std::vector<ShareTopic<Partition>> topics = {};
-
-    bool operator==(const ReadShareGroupStateRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(ReadShareGroupStateRequest,
+        (std::string, group_id)
+        (std::vector<ShareTopic<Partition>>, topics)
+    )
 };
 
 struct ReadShareGroupStateResponse {
     static constexpr ApiKey api = ApiKey::read_share_group_state;
 
     struct Partition {
-        std::int32_t partition = 0;
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message = {};
-        std::int32_t state_epoch = 0;
-        std::int64_t start_offset = 0;
-        std::vector<StateBatch> state_batches = {};
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition);
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-            codec.field(self.state_epoch);
-            codec.field(self.start_offset);
-            codec.field(self.state_batches);
-        }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition)
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+            (std::int32_t, state_epoch)
+            (std::int64_t, start_offset)
+            (std::vector<StateBatch>, state_batches)
+        )
     };
 
-    std::vector<ShareTopic<Partition>> results = {};
-
-    bool operator==(const ReadShareGroupStateResponse&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.results); }
+    WIRE_FIELDS(ReadShareGroupStateResponse,
+        (std::vector<ShareTopic<Partition>>, results)
+    )
 };
 
 struct WriteShareGroupStateRequest {
@@ -102,32 +75,20 @@ struct WriteShareGroupStateRequest {
     using Response = struct WriteShareGroupStateResponse;
 
     struct Partition {
-        std::int32_t partition = 0;
-        std::int32_t state_epoch = 0;
-        std::int32_t leader_epoch = 0;
-        std::int64_t start_offset = 0;
-        std::int32_t delivery_complete_count = -1;
-        std::vector<StateBatch> state_batches = {};
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition);
-            codec.field(self.state_epoch);
-            codec.field(self.leader_epoch);
-            codec.field(self.start_offset);
-            codec.field(self.delivery_complete_count, since(1));
-            codec.field(self.state_batches);
-        }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition)
+            (std::int32_t, state_epoch)
+            (std::int32_t, leader_epoch)
+            (std::int64_t, start_offset)
+            (std::int32_t, delivery_complete_count, since(1), -1)
+            (std::vector<StateBatch>, state_batches)
+        )
     };
 
-    std::string group_id = {};
-    std::vector<ShareTopic<Partition>> topics = {};
-
-    bool operator==(const WriteShareGroupStateRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(WriteShareGroupStateRequest,
+        (std::string, group_id)
+        (std::vector<ShareTopic<Partition>>, topics)
+    )
 };
 
 struct WriteShareGroupStateResponse {
@@ -135,10 +96,9 @@ struct WriteShareGroupStateResponse {
 
     using Partition = SharePartitionResult;
 
-    std::vector<ShareTopic<Partition>> results = {};
-
-    bool operator==(const WriteShareGroupStateResponse&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.results); }
+    WIRE_FIELDS(WriteShareGroupStateResponse,
+        (std::vector<ShareTopic<Partition>>, results)
+    )
 };
 
 struct DeleteShareGroupStateRequest {
@@ -146,20 +106,15 @@ struct DeleteShareGroupStateRequest {
     using Response = struct DeleteShareGroupStateResponse;
 
     struct Partition {
-        std::int32_t partition = 0;
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) { codec.field(self.partition); }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition)
+        )
     };
 
-    std::string group_id = {};
-    std::vector<ShareTopic<Partition>> topics = {};
-
-    bool operator==(const DeleteShareGroupStateRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(DeleteShareGroupStateRequest,
+        (std::string, group_id)
+        (std::vector<ShareTopic<Partition>>, topics)
+    )
 };
 
 struct DeleteShareGroupStateResponse {
@@ -167,10 +122,9 @@ struct DeleteShareGroupStateResponse {
 
     using Partition = SharePartitionResult;
 
-    std::vector<ShareTopic<Partition>> results = {};
-
-    bool operator==(const DeleteShareGroupStateResponse&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.results); }
+    WIRE_FIELDS(DeleteShareGroupStateResponse,
+        (std::vector<ShareTopic<Partition>>, results)
+    )
 };
 
 struct ReadShareGroupStateSummaryRequest {
@@ -178,54 +132,36 @@ struct ReadShareGroupStateSummaryRequest {
     using Response = struct ReadShareGroupStateSummaryResponse;
 
     struct Partition {
-        std::int32_t partition = 0;
-        std::int32_t leader_epoch = 0;
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition);
-            codec.field(self.leader_epoch);
-        }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition)
+            (std::int32_t, leader_epoch)
+        )
     };
 
-    std::string group_id = {};
-    std::vector<ShareTopic<Partition>> topics = {};
-
-    bool operator==(const ReadShareGroupStateSummaryRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(ReadShareGroupStateSummaryRequest,
+        (std::string, group_id)
+        (std::vector<ShareTopic<Partition>>, topics)
+    )
 };
 
 struct ReadShareGroupStateSummaryResponse {
     static constexpr ApiKey api = ApiKey::read_share_group_state_summary;
 
     struct Partition {
-        std::int32_t partition = 0;
-        ErrorCode error_code = ErrorCode::none;
-        std::optional<std::string> error_message = {};
-        std::int32_t state_epoch = 0;
-        std::int32_t leader_epoch = 0;
-        std::int64_t start_offset = 0;
-        std::int32_t delivery_complete_count = -1;
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition);
-            codec.field(self.error_code);
-            codec.field(self.error_message);
-            codec.field(self.state_epoch);
-            codec.field(self.leader_epoch);
-            codec.field(self.start_offset);
-            codec.field(self.delivery_complete_count, since(1));
-        }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition)
+            (ErrorCode, error_code)
+            (std::optional<std::string>, error_message)
+            (std::int32_t, state_epoch)
+            (std::int32_t, leader_epoch)
+            (std::int64_t, start_offset)
+            (std::int32_t, delivery_complete_count, since(1), -1)
+        )
     };
 
-    std::vector<ShareTopic<Partition>> results = {};
-
-    bool operator==(const ReadShareGroupStateSummaryResponse&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.results); }
+    WIRE_FIELDS(ReadShareGroupStateSummaryResponse,
+        (std::vector<ShareTopic<Partition>>, results)
+    )
 };
 
 }  // namespace brokerscope::core

@@ -7,45 +7,36 @@ namespace brokerscope::core {
 
 /// A share-partition: one partition, as one share group sees it.
 struct ShareKey {
-    std::string group_id = {};
-    Uuid topic_id = {};
-    std::int32_t partition = 0;
-
     auto operator<=>(const ShareKey&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.group_id);
-        codec.field(self.topic_id);
-        codec.field(self.partition);
-    }
+
+    WIRE_FIELDS(ShareKey,
+        (std::string, group_id)
+        (Uuid, topic_id)
+        (std::int32_t, partition)
+    )
 };
 
 /// What FindCoordinator takes, and what selects the partition of `__share_group_state`.
 std::string coordinator_key(const ShareKey& key);
 
-/// ShareSnapshotValue or ShareUpdateValue. An update has no state epoch and no timestamps.
+/// ShareSnapshotValue or ShareUpdateValue, which the codec takes for two versions of one struct.
 struct ShareStateValue {
-    bool is_snapshot = true;
-    std::int32_t snapshot_epoch = 0;
-    std::int32_t state_epoch = 0;
-    std::int32_t leader_epoch = 0;
-    std::int64_t start_offset = -1;
-    std::int32_t delivery_complete_count = -1;
-    std::int64_t create_timestamp = 0;
-    std::int64_t write_timestamp = 0;
-    std::vector<StateBatch> state_batches = {};
+    static constexpr std::int16_t update = 0;
+    static constexpr std::int16_t snapshot = 1;
 
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.snapshot_epoch);
-        if (self.is_snapshot) codec.field(self.state_epoch);
-        codec.field(self.leader_epoch);
-        codec.field(self.start_offset);
-        if (self.is_snapshot) {
-            codec.field(self.create_timestamp);
-            codec.field(self.write_timestamp);
-        }
-        codec.field(self.state_batches);
-        codec.tagged(0, self.delivery_complete_count, every, -1);
-    }
+    bool is_snapshot = true;
+    WIRE_FIELDS(ShareStateValue,
+        (std::int32_t, snapshot_epoch)
+        (std::int32_t, state_epoch, since(snapshot))
+        (std::int32_t, leader_epoch)
+        (std::int64_t, start_offset, every, -1)
+        (std::int32_t, delivery_complete_count, tagged(0), -1)
+        (std::int64_t, create_timestamp, since(snapshot))
+        (std::int64_t, write_timestamp, since(snapshot))
+        (std::vector<StateBatch>, state_batches)
+    )
+
+    std::int16_t version() const { return is_snapshot ? snapshot : update; }
 };
 
 struct ShareStateRecord {

@@ -12,31 +12,21 @@ struct AddOffsetsToTxnRequest {
     static constexpr ApiKey api = ApiKey::add_offsets_to_txn;
     using Response = struct AddOffsetsToTxnResponse;
 
-    std::string transactional_id;
-    std::int64_t producer_id = 0;
-    std::int16_t producer_epoch = 0;
-    std::string group_id;
-
-    bool operator==(const AddOffsetsToTxnRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.transactional_id);
-        codec.field(self.producer_id);
-        codec.field(self.producer_epoch);
-        codec.field(self.group_id);
-    }
+    WIRE_FIELDS(AddOffsetsToTxnRequest,
+        (std::string, transactional_id)
+        (std::int64_t, producer_id)
+        (std::int16_t, producer_epoch)
+        (std::string, group_id)
+    )
 };
 
 struct AddOffsetsToTxnResponse {
     static constexpr ApiKey api = ApiKey::add_offsets_to_txn;
 
-    std::int32_t throttle_time_ms = 0;
-    ErrorCode error_code = ErrorCode::none;
-
-    bool operator==(const AddOffsetsToTxnResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.error_code);
-    }
+    WIRE_FIELDS(AddOffsetsToTxnResponse,
+        (std::int32_t, throttle_time_ms)
+        (ErrorCode, error_code)
+    )
 };
 
 }  // namespace brokerscope::core

@@ -16,64 +16,41 @@ struct AddPartitionsToTxnRequest {
     using Response = struct AddPartitionsToTxnResponse;
 
     struct Transaction {
-        std::string transactional_id;
-        std::int64_t producer_id = 0;
-        std::int16_t producer_epoch = 0;
-        bool verify_only = false;
-        std::vector<NamedPartitions> topics;
-
-        bool operator==(const Transaction&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.transactional_id);
-            codec.field(self.producer_id);
-            codec.field(self.producer_epoch);
-            codec.field(self.verify_only);
-            codec.field(self.topics);
-        }
+        WIRE_FIELDS(Transaction,
+            (std::string, transactional_id)
+            (std::int64_t, producer_id)
+            (std::int16_t, producer_epoch)
+            (bool, verify_only)
+            (std::vector<NamedPartitions>, topics)
+        )
     };
 
-    std::vector<Transaction> transactions;
-    std::string v3_and_below_transactional_id;
-    std::int64_t v3_and_below_producer_id = 0;
-    std::int16_t v3_and_below_producer_epoch = 0;
-    std::vector<NamedPartitions> v3_and_below_topics;
-
-    bool operator==(const AddPartitionsToTxnRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.transactions, since(4));
-        codec.field(self.v3_and_below_transactional_id, until(3));
-        codec.field(self.v3_and_below_producer_id, until(3));
-        codec.field(self.v3_and_below_producer_epoch, until(3));
-        codec.field(self.v3_and_below_topics, until(3));
-    }
+    WIRE_FIELDS(AddPartitionsToTxnRequest,
+        (std::vector<Transaction>, transactions, since(4))
+        (std::string, v3_and_below_transactional_id, until(3))
+        (std::int64_t, v3_and_below_producer_id, until(3))
+        (std::int16_t, v3_and_below_producer_epoch, until(3))
+        (std::vector<NamedPartitions>, v3_and_below_topics, until(3))
+    )
 };
 
 struct AddPartitionsToTxnResponse {
     static constexpr ApiKey api = ApiKey::add_partitions_to_txn;
 
     struct Result {
-        std::string transactional_id;
-        std::vector<TopicErrors> topic_results;
-
-        bool operator==(const Result&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.transactional_id);
-            codec.field(self.topic_results);
-        }
+        WIRE_FIELDS(Result,
+            (std::string, transactional_id, FROM_REQUEST(transactional_id))
+            (std::vector<TopicErrors>, topic_results, FROM_REQUEST(topics))
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    ErrorCode error_code = ErrorCode::none;
-    std::vector<Result> results_by_transaction;
-    std::vector<TopicErrors> results_by_topic_v3_and_below;
-
-    bool operator==(const AddPartitionsToTxnResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.error_code, since(4));
-        codec.field(self.results_by_transaction, since(4));
-        codec.field(self.results_by_topic_v3_and_below, until(3));
-    }
+    WIRE_FIELDS(AddPartitionsToTxnResponse,
+        (std::int32_t, throttle_time_ms)
+        (ErrorCode, error_code, since(4))
+        (std::vector<Result>, results_by_transaction, since(4) | FROM_REQUEST(transactions))
+        (std::vector<TopicErrors>, results_by_topic_v3_and_below,
+         until(3) | FROM_REQUEST(v3_and_below_topics))
+    )
 };
 
 }  // namespace brokerscope::core

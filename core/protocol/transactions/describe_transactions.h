@@ -13,46 +13,31 @@ struct DescribeTransactionsRequest {
     static constexpr ApiKey api = ApiKey::describe_transactions;
     using Response = struct DescribeTransactionsResponse;
 
-    std::vector<std::string> transactional_ids;
-
-    bool operator==(const DescribeTransactionsRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.transactional_ids); }
+    WIRE_FIELDS(DescribeTransactionsRequest,
+        (std::vector<std::string>, transactional_ids)
+    )
 };
 
 struct DescribeTransactionsResponse {
     static constexpr ApiKey api = ApiKey::describe_transactions;
 
     struct Transaction {
-        ErrorCode error_code = ErrorCode::none;
-        std::string transactional_id;
-        std::string transaction_state;
-        std::int32_t transaction_timeout_ms = 0;
-        std::int64_t transaction_start_time_ms = 0;
-        std::int64_t producer_id = 0;
-        std::int16_t producer_epoch = 0;
-        std::vector<NamedPartitions> topics;
-
-        bool operator==(const Transaction&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.error_code);
-            codec.field(self.transactional_id);
-            codec.field(self.transaction_state);
-            codec.field(self.transaction_timeout_ms);
-            codec.field(self.transaction_start_time_ms);
-            codec.field(self.producer_id);
-            codec.field(self.producer_epoch);
-            codec.field(self.topics);
-        }
+        WIRE_FIELDS(Transaction,
+            (ErrorCode, error_code)
+            (std::string, transactional_id, FROM_REQUEST(transactional_id))
+            (std::string, transaction_state)
+            (std::int32_t, transaction_timeout_ms)
+            (std::int64_t, transaction_start_time_ms)
+            (std::int64_t, producer_id)
+            (std::int16_t, producer_epoch)
+            (std::vector<NamedPartitions>, topics)
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<Transaction> transaction_states;
-
-    bool operator==(const DescribeTransactionsResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.transaction_states);
-    }
+    WIRE_FIELDS(DescribeTransactionsResponse,
+        (std::int32_t, throttle_time_ms)
+        (std::vector<Transaction>, transaction_states, FROM_REQUEST(transactional_ids))
+    )
 };
 
 }  // namespace brokerscope::core

@@ -8,9 +8,9 @@ namespace brokerscope::core {
 namespace {
 
 struct TransactionLogKey {
-    std::string transactional_id;
-
-    static void describe(auto& codec, auto& self) { codec.field(self.transactional_id); }
+    WIRE_FIELDS(TransactionLogKey,
+        (std::string, transactional_id)
+    )
 };
 
 template <class Fields>

@@ -13,26 +13,16 @@
 namespace brokerscope::core {
 
 struct TransactionLogValue {
-    std::int64_t producer_id = 0;
-    std::int16_t producer_epoch = 0;
-    std::int32_t transaction_timeout_ms = 0;
-    std::int8_t transaction_status = 0;
-    std::optional<std::vector<NamedPartitions>> transaction_partitions;
-    std::int64_t transaction_last_update_timestamp_ms = 0;
-    std::int64_t transaction_start_timestamp_ms = 0;
-    std::int16_t client_transaction_version = 0;
-
-    bool operator==(const TransactionLogValue&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.producer_id);
-        codec.field(self.producer_epoch);
-        codec.field(self.transaction_timeout_ms);
-        codec.field(self.transaction_status);
-        codec.field(self.transaction_partitions);
-        codec.field(self.transaction_last_update_timestamp_ms);
-        codec.field(self.transaction_start_timestamp_ms);
-        codec.tagged(2, self.client_transaction_version, since(1));
-    }
+    WIRE_FIELDS(TransactionLogValue,
+        (std::int64_t, producer_id)
+        (std::int16_t, producer_epoch)
+        (std::int32_t, transaction_timeout_ms)
+        (std::int8_t, transaction_status)
+        (std::optional<std::vector<NamedPartitions>>, transaction_partitions)
+        (std::int64_t, transaction_last_update_timestamp_ms)
+        (std::int64_t, transaction_start_timestamp_ms)
+        (std::int16_t, client_transaction_version, tagged(2, since(1)))
+    )
 };
 
 Bytes encode_transaction_key(const std::string& transactional_id);

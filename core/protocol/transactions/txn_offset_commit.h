@@ -16,79 +16,49 @@ struct TxnOffsetCommitRequest {
     using Response = struct TxnOffsetCommitResponse;
 
     struct Partition {
-        std::int32_t partition_index = 0;
-        std::int64_t committed_offset = 0;
-        std::int32_t committed_leader_epoch = -1;
-        std::optional<std::string> committed_metadata;
-
-        bool operator==(const Partition&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.partition_index);
-            codec.field(self.committed_offset);
-            codec.field(self.committed_leader_epoch, since(2));
-            codec.field(self.committed_metadata);
-        }
+        WIRE_FIELDS(Partition,
+            (std::int32_t, partition_index)
+            (std::int64_t, committed_offset)
+            (std::int32_t, committed_leader_epoch, since(2), -1)
+            (std::optional<std::string>, committed_metadata)
+        )
     };
 
     struct Topic {
-        std::string name;
-        Uuid topic_id = {};
-        std::vector<Partition> partitions;
-
-        bool operator==(const Topic&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name, until(5));
-            codec.field(self.topic_id, since(6));
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(Topic,
+            (std::string, name, until(5))
+            (Uuid, topic_id, since(6))
+            (std::vector<Partition>, partitions)
+        )
     };
 
-    std::string transactional_id;
-    std::string group_id;
-    std::int64_t producer_id = 0;
-    std::int16_t producer_epoch = 0;
-    std::int32_t generation_id = -1;
-    std::string member_id;
-    std::optional<std::string> group_instance_id;
-    std::vector<Topic> topics;
-
-    bool operator==(const TxnOffsetCommitRequest&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.transactional_id);
-        codec.field(self.group_id);
-        codec.field(self.producer_id);
-        codec.field(self.producer_epoch);
-        codec.field(self.generation_id, since(3));
-        codec.field(self.member_id, since(3));
-        codec.field(self.group_instance_id, since(3));
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(TxnOffsetCommitRequest,
+        (std::string, transactional_id)
+        (std::string, group_id)
+        (std::int64_t, producer_id)
+        (std::int16_t, producer_epoch)
+        (std::int32_t, generation_id, since(3), -1)
+        (std::string, member_id, since(3))
+        (std::optional<std::string>, group_instance_id, since(3))
+        (std::vector<Topic>, topics)
+    )
 };
 
 struct TxnOffsetCommitResponse {
     static constexpr ApiKey api = ApiKey::txn_offset_commit;
 
     struct Topic {
-        std::string name;
-        Uuid topic_id = {};
-        std::vector<PartitionError> partitions;
-
-        bool operator==(const Topic&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.name, until(5));
-            codec.field(self.topic_id, since(6));
-            codec.field(self.partitions);
-        }
+        WIRE_FIELDS(Topic,
+            (std::string, name, until(5) | FROM_REQUEST(name))
+            (Uuid, topic_id, since(6) | FROM_REQUEST(topic_id))
+            (std::vector<PartitionError>, partitions, FROM_REQUEST(partitions))
+        )
     };
 
-    std::int32_t throttle_time_ms = 0;
-    std::vector<Topic> topics;
-
-    bool operator==(const TxnOffsetCommitResponse&) const = default;
-    static void describe(auto& codec, auto& self) {
-        codec.field(self.throttle_time_ms);
-        codec.field(self.topics);
-    }
+    WIRE_FIELDS(TxnOffsetCommitResponse,
+        (std::int32_t, throttle_time_ms)
+        (std::vector<Topic>, topics, FROM_REQUEST(topics))
+    )
 };
 
 }  // namespace brokerscope::core

@@ -14,48 +14,34 @@ struct WriteTxnMarkersRequest {
     using Response = struct WriteTxnMarkersResponse;
 
     struct Marker {
-        std::int64_t producer_id = 0;
-        std::int16_t producer_epoch = 0;
-        bool transaction_result = false;  ///< true: commit
-        std::vector<NamedPartitions> topics;
-        std::int32_t coordinator_epoch = 0;
-        std::int8_t transaction_version = 0;  ///< KIP-1228
-
-        bool operator==(const Marker&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.producer_id);
-            codec.field(self.producer_epoch);
-            codec.field(self.transaction_result);
-            codec.field(self.topics);
-            codec.field(self.coordinator_epoch);
-            codec.field(self.transaction_version, since(2));
-        }
+        WIRE_FIELDS(Marker,
+            (std::int64_t, producer_id)
+            (std::int16_t, producer_epoch)
+            (bool, transaction_result)  ///< true: commit
+            (std::vector<NamedPartitions>, topics)
+            (std::int32_t, coordinator_epoch)
+            (std::int8_t, transaction_version, since(2))  ///< KIP-1228
+        )
     };
 
-    std::vector<Marker> markers;
-
-    bool operator==(const WriteTxnMarkersRequest&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.markers); }
+    WIRE_FIELDS(WriteTxnMarkersRequest,
+        (std::vector<Marker>, markers)
+    )
 };
 
 struct WriteTxnMarkersResponse {
     static constexpr ApiKey api = ApiKey::write_txn_markers;
 
     struct Result {
-        std::int64_t producer_id = 0;
-        std::vector<TopicErrors> topics;
-
-        bool operator==(const Result&) const = default;
-        static void describe(auto& codec, auto& self) {
-            codec.field(self.producer_id);
-            codec.field(self.topics);
-        }
+        WIRE_FIELDS(Result,
+            (std::int64_t, producer_id, FROM_REQUEST(producer_id))
+            (std::vector<TopicErrors>, topics, FROM_REQUEST(topics))
+        )
     };
 
-    std::vector<Result> markers;
-
-    bool operator==(const WriteTxnMarkersResponse&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.markers); }
+    WIRE_FIELDS(WriteTxnMarkersResponse,
+        (std::vector<Result>, markers, FROM_REQUEST(markers))
+    )
 };
 
 }  // namespace brokerscope::core

@@ -3,7 +3,7 @@
 #include "core/protocol/admin/alter_partition_reassignments.h"
 #include "core/protocol/admin/delete_topics.h"
 #include "core/protocol/admin/incremental_alter_configs.h"
-#include "core/protocol/controller_errors.h"
+#include "core/protocol/error_response.h"
 #include "sim/world/app/offset_reset.h"
 #include "sim/world/app/record_deletion.h"
 

@@ -13,7 +13,7 @@ struct ErrorFinder {
     std::set<ErrorCode> found;
 
     template <class T>
-    void field(const T& value, Versions = every) {
+    void field(const T& value, Versions = every, const auto&...) {
         if constexpr (std::same_as<T, ErrorCode>) {
             if (value != ErrorCode::none) found.insert(value);
         } else if constexpr (requires { value.capacity(); }) {
@@ -22,7 +22,7 @@ struct ErrorFinder {
             T::describe(*this, value);
         }
     }
-    void tagged(const auto&...) {}
+    void field(const auto&, Tagged, const auto&...) {}
 };
 
 struct Attempt {

@@ -13,7 +13,7 @@ Fields filled_fields(std::uint64_t seed, std::int16_t version) {
     RandomSource source{seed};
     Filler filler{source, version, false};
     Fields fields;
-    Fields::describe(filler, fields);
+    filler.structure(fields);
     return fields;
 }
 

@@ -55,7 +55,7 @@ Message filled(std::uint64_t seed, std::int16_t version) {
     RandomSource source{seed};
     Filler filler{source, version, false};
     Message message;
-    Message::describe(filler, message);
+    filler.structure(message);
     return message;
 }
 

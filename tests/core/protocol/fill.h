@@ -84,15 +84,26 @@ public:
         fill_composed(message, every);
     }
 
+    /// Tagged fields come last, as on the wire, wherever their rows are.
+    template <class Struct>
+    void structure(Struct& value) {
+        for (const bool tags : {false, true}) {
+            const bool before = std::exchange(fills_tags_, tags);
+            Struct::describe(*this, value);
+            fills_tags_ = before;
+        }
+    }
+
     template <class T>
-    void field(T& value, Versions versions = every) {
-        if (newest_in_4_1_ && versions.first > *newest_in_4_1_) return;
+    void field(T& value, Versions versions = every, const auto&...) {
+        if (fills_tags_ || (newest_in_4_1_ && versions.first > *newest_in_4_1_)) return;
         if (all_ || versions.contain(version_)) fill(value, versions);
     }
     template <class T>
-    void tagged(std::uint32_t, T& value, Versions versions, const std::type_identity_t<T>& = T{}) {
-        if (skips_tags_) return;
-        if ((all_ || versions.contain(version_)) && source_.tag()) fill(value, versions);
+    void field(T& value, Tagged tagged, const auto&...) {
+        if (!fills_tags_ || skips_tags_) return;
+        if ((all_ || tagged.versions.contain(version_)) && source_.tag())
+            fill(value, tagged.versions);
     }
 
 private:
@@ -136,7 +147,7 @@ private:
         constexpr bool has_later_tags =
             requires { value.assignment_epochs; } || requires { value.assignment_timestamp; };
         const bool before = std::exchange(skips_tags_, has_later_tags && newest_in_4_1_);
-        Struct::describe(*this, value);
+        structure(value);
         skips_tags_ = before;
     }
 
@@ -145,6 +156,7 @@ private:
     bool all_;
     std::optional<std::int16_t> newest_in_4_1_;
     bool skips_tags_ = false;
+    bool fills_tags_ = false;
 };
 
 }  // namespace brokerscope::core

@@ -31,7 +31,7 @@ T filled_record(std::uint64_t seed, std::int16_t version) {
     RandomSource source{seed};
     Filler filler{source, version, false};
     T fields;
-    T::describe(filler, fields);
+    filler.structure(fields);
     return fields;
 }
 

@@ -69,6 +69,19 @@ TEST(ErrorAnswer, is_there_for_every_request_in_every_version) {
     });
 }
 
+TEST(ErrorAnswer, has_the_error_for_each_share_group_that_was_asked_about) {
+    const Bytes frame = encode_request({ApiKey::share_group_describe, 1, 7, "admin"},
+                                       ShareGroupDescribeRequest{.group_ids = {"jobs", "mail"}});
+    const auto bytes = error_answer(about(ApiKey::share_group_describe, trace::Kind::request, 1),
+                                    frame, ErrorCode::not_coordinator);
+    const auto answer =
+        decode_response<ShareGroupDescribeResponse>(SharedBytes(bytes.value_or(Bytes{})), 1);
+    ASSERT_TRUE(answer);
+    ASSERT_EQ(answer->body.groups.size(), 2u);
+    EXPECT_EQ(answer->body.groups[1].group_id, "mail");
+    EXPECT_EQ(answer->body.groups[1].error_code, ErrorCode::not_coordinator);
+}
+
 TEST(ErrorAnswer, gives_up_on_what_it_cannot_read) {
     EXPECT_FALSE(error_answer(about(ApiKey::produce, trace::Kind::request, 9),
                               as_bytes("no request at all"), ErrorCode::request_timed_out));
