@@ -1,12 +1,9 @@
-// Keeps what the program has fetched, sent and committed, so that the history of any record can be
-// told afterward. See trial.h and record_history.h.
+#include "sim/crash_test/trial/history.h"
 
 #include "core/base/printable.h"
-#include "core/protocol/message.h"
 #include "core/protocol/partitions/produce.h"
 #include "core/record/record.h"
 #include "core/trace/events.h"
-#include "sim/crash_test/trial/trial.h"
 #include "sim/judge/trace/trace_store.h"
 
 #include <algorithm>
@@ -15,6 +12,7 @@ namespace brokerscope::sim::crash_test {
 
 namespace {
 
+constexpr std::size_t moments_max = 100'000;
 constexpr std::size_t happenings_max = 200'000;
 constexpr std::size_t history_bytes_max = 64 << 20;
 
@@ -59,22 +57,29 @@ Happening::Fate fate_under(FaultKind kind) {
 
 }  // namespace
 
-Happening* Trial::remember(const Instance& instance, Happening::Kind kind, std::string text) {
-    // A history with gaps would show that a record was never sent.
-    if (is_stopping_ || is_reference() || outcome_.history.size() >= happenings_max ||
-        history_bytes_ > history_bytes_max)
-        return nullptr;
-    return &outcome_.history.emplace_back(
-        Happening{kind, server_.run().now().ns, instance.life.number, std::move(text)});
+void History::note(const Instance& instance, std::string text, bool is_fault) {
+    if (!trial_.is_stopping && !trial_.is_reference() &&
+        trial_.outcome.timeline.size() < moments_max)
+        trial_.outcome.timeline.push_back(
+            {trial_.elapsed(), instance.number, std::move(text), is_fault, instance.service});
 }
 
-void Trial::remember_fetch(const Instance& instance, const core::TopicPartition& partition) {
+Happening* History::remember(const Instance& instance, Happening::Kind kind, std::string text) {
+    // A history with gaps would show that a record was never sent.
+    if (trial_.is_stopping || trial_.is_reference() ||
+        trial_.outcome.history.size() >= happenings_max || history_bytes_ > history_bytes_max)
+        return nullptr;
+    return &trial_.outcome.history.emplace_back(
+        Happening{kind, trial_.server.run().now().ns, instance.life.number, std::move(text)});
+}
+
+void History::remember_fetch(const Instance& instance, const core::TopicPartition& partition) {
     const std::int64_t from = instance.life.positions.at(partition).value;
-    const std::int64_t end = high_watermark_of(server_.run(), partition).value;
+    const std::int64_t end = high_watermark_of(trial_.server.run(), partition).value;
     const std::pair key(instance.life.number, partition);
     if (const auto last = last_fetches_.find(key); last != last_fetches_.end()) {
         // Only the next Fetch shows how many records a response had.
-        Happening& earlier = outcome_.history[last->second];
+        Happening& earlier = trial_.outcome.history[last->second];
         if (from > earlier.from) earlier.to = std::min(earlier.to, from);
     }
     Happening* fetch = from < end ? remember(instance, Happening::Kind::fetch) : nullptr;
@@ -82,58 +87,61 @@ void Trial::remember_fetch(const Instance& instance, const core::TopicPartition&
     fetch->partition = partition;
     fetch->from = from;
     fetch->to = end;
-    last_fetches_[key] = outcome_.history.size() - 1;
+    last_fetches_[key] = trial_.outcome.history.size() - 1;
 }
 
-void Trial::remember_request(const Instance& instance, const ClientRequest& request,
-                             const GuestInput& input) {
-    outcome_.is_idempotent |= request.api == core::ApiKey::init_producer_id;
+std::optional<std::size_t> History::remember_request(const Instance& instance,
+                                                     const ClientRequest& request,
+                                                     const GuestInput& input) {
+    trial_.outcome.is_idempotent |= request.api == core::ApiKey::init_producer_id;
     if (request.joins) remember(instance, Happening::Kind::join);
     if (request.api == core::ApiKey::txn_offset_commit)
         remember(instance, Happening::Kind::offsets_in_transaction);
-    if (request.api != core::ApiKey::produce || request.partitions.empty()) return;
+    if (request.api != core::ApiKey::produce || request.partitions.empty()) return std::nullopt;
     const core::TopicPartition& partition = request.partitions.begin()->first;
     Happening* send = remember(instance, Happening::Kind::send, core::printable(partition.topic));
-    if (send == nullptr) return;
+    if (send == nullptr) return std::nullopt;
     send->partition = partition;
     send->contents = contents_of_produce(input.frame);
     for (const std::string& one : send->contents) history_bytes_ += one.size();
-    if (outage_ == "") send->fate = Happening::Fate::rejected;
-    if (links_[input.link].is_held) held_sends_.push_back(outcome_.history.size() - 1);
+    return trial_.outcome.history.size() - 1;
 }
 
-void Trial::remember_bytes(ProxyLink& link, const RelayInput& input, bool is_first_piece) {
+void History::remember_bytes(const Instance& instance, std::optional<std::size_t>& send,
+                             const RelayInput& input, bool is_first_piece) {
     if (is_first_piece) {
-        link.send.reset();
-        if (remember(*link.owner, Happening::Kind::send, core::printable(input.proxy)) != nullptr)
-            link.send = outcome_.history.size() - 1;
+        send.reset();
+        if (remember(instance, Happening::Kind::send, core::printable(input.proxy)) != nullptr)
+            send = trial_.outcome.history.size() - 1;
     }
-    if (!link.send || history_bytes_ > history_bytes_max) return;
+    if (!send || history_bytes_ > history_bytes_max) return;
     // The lengths in a binary protocol must not become part of the words after them.
     std::string text = input.bytes;
     std::ranges::replace_if(text, [](unsigned char sign) { return sign < ' '; }, ' ');
     history_bytes_ += text.size();
-    outcome_.history[*link.send].contents.push_back(std::move(text));
+    trial_.outcome.history[*send].contents.push_back(std::move(text));
 }
 
-void Trial::remember_fate(const Fault& fault) {
-    if (!target_) return;
-    for (std::size_t i = target_->happenings; i < target_->happenings_end; ++i)
-        outcome_.history[i].fate = fate_under(fault.kind);
+void History::remember_fate(FaultKind kind, std::size_t first, std::size_t end) {
+    for (std::size_t i = first; i < end; ++i) trial_.outcome.history[i].fate = fate_under(kind);
 }
 
-void Trial::remember_cut_off(const Life& life) {
+void History::remember_rejected(std::size_t send) {
+    trial_.outcome.history[send].fate = Happening::Fate::rejected;
+}
+
+void History::remember_cut_off(const Life& life) {
     for (const std::size_t place : held_sends_)
-        if (Happening& send = outcome_.history[place];
+        if (Happening& send = trial_.outcome.history[place];
             send.life == life.number && send.fate == Happening::Fate::served)
             send.fate = Happening::Fate::cut_off;
 }
 
-void Trial::add_cluster_history() {
-    std::vector<Happening>& history = outcome_.history;
+void History::add_cluster_history() {
+    std::vector<Happening>& history = trial_.outcome.history;
     if (history.size() >= happenings_max || history_bytes_ > history_bytes_max)
         return history.clear();
-    TraceReader reader(server_.run().recorder().store());
+    TraceReader reader(trial_.server.run().recorder().store());
     std::vector<Happening> found;
     for (std::size_t place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
