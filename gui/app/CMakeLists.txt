@@ -3,21 +3,21 @@ brokerscope_library(gui/app QT
         bench.cpp
         file_watch.cpp
         focus.cpp
-        simulated_input.cpp
+        lesson_host.cpp
         main_window.cpp
+        menus.cpp
+        navigation.cpp
         opener.cpp
+        opening.cpp
         options.cpp
+        run_tools.cpp
         script.cpp
+        sharing.cpp
+        simulated_input.cpp
         start.cpp
         ui_dump.cpp
-        window_commands.cpp
-        window_compare.cpp
-        window_documents.cpp
-        window_editing.cpp
-        window_files.cpp
-        window_lesson.cpp
-        window_problems.cpp
-        window_sandbox.cpp
+        window_keys.cpp
+        window_panels.cpp
     DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/lessons/model
             sim/lessons/publish gui/panels gui/canvas gui/engine sim/session
             sim/scenario gui/editor gui/audit sim/screen/problems sim/screen/actions sim/picture/stage

@@ -56,7 +56,7 @@ QList<QWidget*> inSight(QWidget& window) {
 
 }  // namespace
 
-QImage pictureOf(MainWindow& window, double scale) {
+QImage pictureOf(QWidget& window, double scale) {
     // Qt takes no device pixel ratio below 1.
     if (scale < 1)
         return pictureOf(window, 1).scaled((QSizeF(window.size()) * scale).toSize(),
@@ -292,10 +292,10 @@ QString Script::drag(const QString& target, const QString& to) {
 QString Script::going(const QString& verb, const QString& rest) {
     Workspace& workspace = window_.workspace();
     if (verb == u"open"_s) {
-        if (!window_.openSandbox(rest))
-            window_.openScenario(rest.section(u' ', 0, 0), rest.section(u' ', 1, 1));
+        if (!window_.opening().openSandbox(rest))
+            window_.opening().openScenario(rest.section(u' ', 0, 0), rest.section(u' ', 1, 1));
     } else if (verb == u"lesson"_s) {
-        window_.openLesson(rest);
+        window_.opening().openLesson(rest);
     } else if (verb == u"seek"_s) {
         const std::optional<Place> place = parsePlace(rest);
         SandboxPage* live = window_.sandbox();

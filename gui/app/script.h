@@ -17,7 +17,7 @@ namespace brokerscope::gui {
 class MainWindow;
 
 /// The window with its open menus and dialogs over it.
-QImage pictureOf(MainWindow& window, double scale = 1);
+QImage pictureOf(QWidget& window, double scale = 1);
 
 class Script {
 public:

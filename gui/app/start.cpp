@@ -51,7 +51,7 @@ void Start::look() {
     for (const Qt::UIEffect effect : {Qt::UI_AnimateMenu, Qt::UI_FadeMenu, Qt::UI_AnimateCombo,
                                       Qt::UI_AnimateTooltip, Qt::UI_FadeTooltip})
         QApplication::setEffectEnabled(effect, false);
-    window_.setManualTime(true);
+    window_.panels().setManualTime(true);
 }
 
 void Start::begin() {
@@ -61,29 +61,29 @@ void Start::begin() {
     connect(&workspace, &Workspace::opened, this, &Start::standAt);
     if (options_.bench > 0) benchFirstPicture(window_);
     if (!options_.course.isEmpty())
-        window_.useLessonsOf(options_.course);
+        window_.opening().useLessonsOf(options_.course);
     else if (!options_.headless())
-        window_.useRememberedLessons();
+        window_.menus().useRememberedLessons();
     if (options_.presenter && !options_.size && !options_.headless())
         window_.showFullScreen();
     else
         window_.show();
     window_.activateWindow();
-    if (!options_.headless()) window_.noteRecent(options_.what);
+    if (!options_.headless()) window_.navigation().noteRecent(options_.what);
     if (!options_.lesson.isEmpty())
-        window_.openLesson(options_.lesson);
+        window_.opening().openLesson(options_.lesson);
     else if (options_.what.isEmpty())
         showFirstScreen();
     else if (ui::opens_as_trace(fromQt(options_.what)))
         openTrace(workspace, options_.what);
     else if (!options_.at.isEmpty() || !options_.variant.isEmpty() ||
-             !window_.openSandbox(options_.what))
-        window_.openScenario(options_.what, options_.variant);
+             !window_.opening().openSandbox(options_.what))
+        window_.opening().openScenario(options_.what, options_.variant);
 }
 
 void Start::showFirstScreen() {
-    window_.showSandbox();
-    if (!options_.headless()) window_.openKeptContinuation();
+    window_.navigation().showSandbox();
+    if (!options_.headless()) window_.opening().openKeptContinuation();
 }
 
 void Start::standAt() {

@@ -37,7 +37,7 @@ protected:
 };
 
 TEST_F(Documents, the_sandbox_keeps_its_names_score_and_tab_with_the_problems_open) {
-    window.showSandbox();
+    window.navigation().showSandbox();
     lines({"wait idle", "click button:break", "wait 30s", "click button:score:lost",
            "expect #5 was acknowledged", "click button:explain",
            "expect 1 acknowledged record lost", "expect #5", "refuse met the scenario"});
@@ -49,7 +49,7 @@ TEST_F(Documents, the_sandbox_keeps_its_names_score_and_tab_with_the_problems_op
 }
 
 TEST_F(Documents, the_sandbox_has_every_fault_and_every_setting) {
-    window.showSandbox();
+    window.navigation().showSandbox();
     lines({"wait 8s", "key Space", "click node:broker-2 right",
            "choose Stall the disk of broker-2…", "choose until ended manually"});
     window.activateWindow();
@@ -125,7 +125,7 @@ TEST_F(Documents, a_continued_sandbox_of_an_earlier_release_opens_at_the_next_st
     QFile file(gui::toQt(source_path("tests/compat/4fb680f/sandbox/continued.yaml")));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     workspace.settings().setValue(u"sandbox/continued"_s, QString::fromUtf8(file.readAll()));
-    window.openKeptContinuation();
+    window.opening().openKeptContinuation();
     lines({"wait idle"});
     EXPECT_EQ(workspace.playback()->time().ns, 200'416'641);
     EXPECT_EQ(workspace.settings().text(u"sandbox/continued"_s), QString());
@@ -173,7 +173,7 @@ TEST_F(Documents, the_audit_finds_a_loss_and_shows_it) {
 }
 
 TEST_F(Documents, the_library_opens_before_it_is_read_and_every_menu_fits_a_low_screen) {
-    window.showStartPage();
+    window.navigation().showStartPage();
     window.commands().find(u"door-library"_s)->trigger();
     EXPECT_EQ(window.findChild<QWidget*>(u"cardPicture"_s), nullptr);
     lines({"wait idle"});

@@ -97,10 +97,10 @@ TEST_F(OwnFiles, what_is_wrong_stays_in_sight_until_it_is_mended) {
 }
 
 TEST_F(OwnFiles, a_folder_of_lessons_stands_before_the_course) {
-    window.useLessonsOf(path());
-    window.showStartPage();
+    window.opening().useLessonsOf(path());
+    window.navigation().showStartPage();
     EXPECT_EQ(window.findChild<StartPage*>()->nextLesson()->id, "mine");
-    window.useLessonsOf({});
+    window.opening().useLessonsOf({});
     EXPECT_NE(window.findChild<StartPage*>()->nextLesson()->id, "mine");
 }
 

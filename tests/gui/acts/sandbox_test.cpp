@@ -16,7 +16,7 @@ namespace {
 class SandboxWindow : public testing::Test, public ScriptedWindow {
 protected:
     SandboxWindow() {
-        window.showSandbox();
+        window.navigation().showSandbox();
         line(QStringLiteral("wait idle"));
     }
     const sim::sandbox::Sandbox& model() { return window.sandbox()->controls().sandbox(); }
@@ -142,9 +142,9 @@ TEST_F(SandboxWindow, the_next_start_continues_the_sandbox_until_it_is_reset) {
 
 TEST_F(SandboxWindow, the_actions_that_a_rewind_replaces_are_in_the_recent_files) {
     lines({"wait 6s", "click button:crash", "click node:broker-1", "wait 1s", "key Shift+Left"});
-    window.setManualTime(false);
+    window.panels().setManualTime(false);
     lines({"click button:consumers:+"});
-    window.setManualTime(true);
+    window.panels().setManualTime(true);
     line(QStringLiteral("open ") + workspace.settings().text(QStringLiteral("recent")));
     ASSERT_NE(window.sandbox(), nullptr);
     EXPECT_FALSE(model().run().is_running("broker-1"));
@@ -196,7 +196,7 @@ TEST_F(SandboxWindow, it_is_exported_and_inspected_like_any_run) {
     }
     const core::Instant now = model().now();
     lines({"key V", "key E"});
-    EXPECT_TRUE(window.bottomShown(gui::MainWindow::Bottom::events));
+    EXPECT_TRUE(window.panels().bottomShown(gui::Bottom::events));
     EXPECT_EQ(workspace.playback()->time(), now);
 }
 

@@ -157,7 +157,7 @@ TEST_F(Saving, a_truncated_trace_has_a_banner_and_no_verdict) {
             ASSERT_TRUE(QFile::resize(trace, QFile(trace).size() - 4));
         }
         line(u"open "_s + trace);
-        window.revealAll();
+        window.panels().revealAll();
         lines({"key End", "wait 5s"});
         EXPECT_EQ(banner->isVisible(), truncated);
         EXPECT_EQ(window.findChild<QLabel*>(u"report"_s) == nullptr, truncated);

@@ -19,7 +19,7 @@ protected:
     void expectToastsClearOf(const QWidget& stage) {
         const QRect before = placeOf(stage);
         for (const int words : {2, 200}) {
-            window.say(QStringLiteral("crashed ").repeated(words), QStringLiteral("Undo"));
+            window.panels().say(QStringLiteral("crashed ").repeated(words), QStringLiteral("Undo"));
             lines({"wait 0.1s"});
             EXPECT_TRUE(window.toast().isVisible());
             EXPECT_TRUE(window.rect().contains(placeOf(window.toast())));
@@ -35,7 +35,7 @@ TEST_F(StageSpace, a_toast_never_covers_the_stage) {
     expectToastsClearOf(window.world());
     lines({"key F5", "wait idle"});
     expectToastsClearOf(window.world());
-    window.showSandbox();
+    window.navigation().showSandbox();
     lines({"wait idle"});
     expectToastsClearOf(window.sandbox()->stage());
 }

@@ -26,7 +26,7 @@ namespace {
 class DoorsTest : public testing::Test, protected tests::ScriptedWindow {
 protected:
     DoorsTest() {
-        window.showStartPage();
+        window.navigation().showStartPage();
         lines({"wait idle"});
     }
     StartPage& doors() { return *window.findChild<StartPage*>(); }
@@ -154,7 +154,7 @@ TEST_F(DoorsTest, through_the_course_the_first_question_takes_four_acts_and_ten_
 TEST_F(DoorsTest, keys_alone_open_a_lesson_and_a_scenario) {
     lines({"key Return"});
     EXPECT_TRUE(window.lesson().active()) << "Enter alone begins the next lesson";
-    window.showStartPage();
+    window.navigation().showStartPage();
     EXPECT_FALSE(window.lesson().active());
     window.commands().find(QStringLiteral("door-library"))->trigger();
     lines({"wait idle", "key Down", "key Right", "key Return"});
@@ -294,7 +294,7 @@ TEST_F(DoorsTest, both_languages_are_whole_and_nothing_is_cut_off) {
 
 TEST_F(DoorsTest, nothing_talks_to_a_network) {
     lines({"wait idle", "click button:next-lesson", "wait idle"});
-    window.showStartPage();
+    window.navigation().showStartPage();
     doors().showLibrary();
     line(QStringLiteral("wait idle"));
     const QDir open_files(QStringLiteral("/proc/self/fd"));

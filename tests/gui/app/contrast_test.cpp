@@ -83,7 +83,7 @@ TEST_F(Contrast, every_text_of_the_frame_can_be_read_in_each_theme) {
             every_text_stands_out(theme + ", " + what);
         }
     };
-    window.showStartPage();
+    window.navigation().showStartPage();
     in_each_theme("doors");
     lines({"open dup-lost-response", "seek 20ms", "click node:broker-1", "key V", "key E"});
     in_each_theme("world");

@@ -77,7 +77,7 @@ protected:
 };
 
 TEST_F(LessonKeys, return_alone_leads_from_the_first_screen_to_the_end) {
-    window.showStartPage();
+    window.navigation().showStartPage();
     lines({"key Return", "wait idle"});
     ASSERT_NE(window.lesson().player(), nullptr);
     play_with("Return");
@@ -88,7 +88,7 @@ TEST_F(LessonKeys, return_alone_leads_from_the_first_screen_to_the_end) {
 }
 
 TEST_F(LessonKeys, space_leads_on_too) {
-    window.showStartPage();
+    window.navigation().showStartPage();
     lines({"lesson once-or-twice", "wait idle"});
     play_with("Space");
     EXPECT_GE(numbers, 1);
@@ -308,7 +308,7 @@ protected:
         return now.state == before.state ? '.' : '?';
     }
     void hold(bool presenting) {
-        window.showStartPage();  // its big button is hidden from now on
+        window.navigation().showStartPage();  // its big button is hidden from now on
         workspace.setPresenter(presenting);
         for (const Row& row : rows)
             for (std::size_t i = 0; i < std::size(all_keys); ++i) {
@@ -364,7 +364,7 @@ TEST_F(LessonKeys, titles_over_two_pictures_are_in_the_language_of_the_window) {
 }
 
 TEST_F(LessonKeys, a_remote_leads_a_class_through_every_lesson) {
-    window.showStartPage();
+    window.navigation().showStartPage();
     lines({"wait idle"});
     window.commands().find(u"presenter"_s)->trigger();
     ASSERT_TRUE(workspace.presenter());

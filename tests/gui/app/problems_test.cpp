@@ -149,7 +149,8 @@ TEST_F(ProblemsOnScreen, the_fix_is_applied_undone_and_compared) {
 }
 
 TEST_F(ProblemsOnScreen, canceled_reruns_leave_the_steps_and_offer_no_fix) {
-    window.openScenario(gui::toQt(source_path("tests/inputs/files/screen/marketplace.yaml")), {});
+    window.opening().openScenario(
+        gui::toQt(source_path("tests/inputs/files/screen/marketplace.yaml")), {});
     QAbstractButton* cancel = nullptr;
     while (cancel == nullptr && workspace.engine().busy()) {
         QApplication::processEvents();
@@ -187,7 +188,7 @@ TEST_F(ProblemsOnScreen, lifelines_can_be_told_apart_and_follow_the_zoom) {
 }
 
 TEST_F(ProblemsOnScreen, no_control_of_the_sandbox_covers_another) {
-    window.showSandbox();
+    window.navigation().showSandbox();
     lines({"click button:more"});
     for (const char* step : {"resize 960x540", "resize 1366x768", "key P", "resize 960x540"}) {
         SCOPED_TRACE(step);

@@ -123,7 +123,7 @@ TEST(Serve, opens_no_port_without_the_security_that_the_scenario_asks_for) {
     QString complaint;
     QObject::connect(&it.workspace, &gui::Workspace::failed,
                      [&](const QString& why) { complaint = why; });
-    it.window.openScenario(gui::toQt(source_path("tests/inputs/files/secured.yaml")), {});
+    it.window.opening().openScenario(gui::toQt(source_path("tests/inputs/files/secured.yaml")), {});
     it.lines({"wait idle", "key Ctrl+K"});
     EXPECT_TRUE(complaint.contains(QStringLiteral("Not served"))) << gui::fromQt(complaint);
     EXPECT_FALSE(it.window.findChild<QWidget*>(QStringLiteral("serveBar"))->isVisible());

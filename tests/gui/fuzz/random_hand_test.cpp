@@ -106,7 +106,7 @@ public:
         // What it saves and exports, it saves here.
         const QTemporaryDir folder;
         QDir::setCurrent(folder.path());
-        window.showStartPage();
+        window.navigation().showStartPage();
         for (int i = 0; i < acts && !testing::Test::HasFailure(); ++i) {
             act();
             settle();

@@ -24,7 +24,7 @@ public:
         for (const Qt::UIEffect effect : {Qt::UI_AnimateMenu, Qt::UI_FadeMenu, Qt::UI_AnimateCombo})
             QApplication::setEffectEnabled(effect, false);
         window.resize(1280, 800);
-        window.setManualTime(true);
+        window.panels().setManualTime(true);
         window.show();
         window.activateWindow();
     }
