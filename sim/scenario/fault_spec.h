@@ -19,7 +19,7 @@
 namespace brokerscope::sim::scenario {
 
 // Actions. `word` is the action's name in a scenario file. A new one is a struct here and a place
-// in `Action::what`; the compiler then names what it lacks: a shape, a reader, a writer, the deed.
+// in `Action::what`. The compiler then asks for its keys (fault_shapes.cpp) and for its effect.
 
 /// How the ends of a broken connection learn of it: one latency later, or by their own time-outs.
 enum class Notice : std::uint8_t { reset, silence };

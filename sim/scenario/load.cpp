@@ -26,20 +26,7 @@
 namespace brokerscope::sim::scenario {
 namespace {
 
-void read_head(const ShapedValue& view, Scenario& scenario) {
-    scenario.id = view["scenario"].string();
-    scenario.title = read_text(view["title"]);
-    scenario.summary = read_text(view["summary"]);
-    scenario.group = view["group"].string();
-    for (const ShapedValue& word : view["teaches"].items_or_self())
-        scenario.teaches.push_back(word.string());
-    for (const ShapedValue& source : view["source"].items_or_self())
-        scenario.source.push_back(source.string());
-    scenario.seed = static_cast<std::uint64_t>(view["seed"].integer());
-    scenario.duration = view["duration"].duration();
-    const std::string_view settle = view["settle"].text();
-    if (settle == "core") scenario.settle = Settle::core;
-    if (settle == "none") scenario.settle = Settle::none;
+void read_fault_models(const ShapedValue& view, Scenario& scenario) {
     std::string models;
     for (const ShapedValue& model : view["fault.models"].items_or_self())
         models += (models.empty() ? "" : ",") + model.string();
@@ -54,7 +41,8 @@ void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagno
                 scenario.versions[*api] = static_cast<std::int16_t>(cap.value.small_integer());
     }
     for (const ShapedValue& item : view["choices"].items()) {
-        Choice choice{item["stream"].string(), item["index"].integer()};
+        Choice choice;
+        read_keys(item, choice, {diagnostics});
         const std::string_view value = item["value"].text();
         const auto number = parse_integer(value);
         const auto instant = parse_instant(value);
@@ -94,7 +82,8 @@ Diagnostics without_secret_lines(const Diagnostics& errors, std::string_view byt
 Scenario resolve(const Node& document, Diagnostics& diagnostics) {
     const ShapedValue view(&document, scenario_shape, document.place);
     Scenario scenario;
-    read_head(view, scenario);
+    read_keys(view, scenario, {diagnostics});
+    read_fault_models(view, scenario);
     scenario.cluster = read_cluster(view["cluster"], diagnostics);
     read_later_topics(view["faults"], scenario.cluster, diagnostics);
     if (!check_cluster_size(scenario.cluster, view["cluster"], diagnostics) ||
@@ -107,7 +96,7 @@ Scenario resolve(const Node& document, Diagnostics& diagnostics) {
     check_client_names(view["clients"], names);
     check_pipelines(view["clients"], scenario.clients, diagnostics);
     scenario.cluster.network.links =
-        read_links(view["cluster"]["network"], scenario.cluster.network, names);
+        read_links(view["cluster"]["network"], scenario.cluster.network, names, diagnostics);
     scenario.faults = read_faults(view["faults"], names, diagnostics);
     if (view["until"].is_map()) scenario.until = read_event(view["until"], names);
     scenario.expect = read_expect(view["expect"], scenario, diagnostics);

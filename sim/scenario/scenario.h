@@ -127,18 +127,18 @@ struct Fails {
     friend bool operator==(const Fails&, const Fails&) = default;
 };
 enum class ThreadsBy : std::uint8_t { record, key, partition };
-enum class OnError : std::uint8_t { retry, skip, dead_letter, park_key, stop, release, reject };
+enum class OnError : std::uint8_t { retry, skip, park_key, stop, release, reject, dead_letter };
 
 /// When an application tells its group how far it is.
 struct Commit {
     enum class When : std::uint8_t {
-        automatic,    ///< the consumer does it (enable.auto.commit)
-        after,        ///< what was polled is processed
-        before,       ///< it is polled, and not processed yet
-        stored,       ///< it is stored in the sink, and not processed yet
-        with_output,  ///< in the sink's transaction; the group is told nothing
-        never,
+        after,           ///< what was polled is processed
+        before,          ///< it is polled, and not processed yet
+        stored,          ///< it is stored in the sink, and not processed yet
+        with_output,     ///< in the sink's transaction; the group is told nothing
         in_transaction,  ///< in the Kafka transaction that writes the output
+        automatic,       ///< the consumer does it (enable.auto.commit)
+        never,
     };
     When when = When::automatic;
     std::int32_t every = 0;  ///< records; 0: once a poll
@@ -159,6 +159,8 @@ struct Sink {
     std::string table;
     Inbox inbox = Inbox::none;
     std::optional<core::Duration> ttl;  ///< the inbox forgets after that; none: never
+    enum class Unique : std::uint8_t { id };
+    Unique unique = Unique::id;
     friend bool operator==(const Sink&, const Sink&) = default;
 };
 

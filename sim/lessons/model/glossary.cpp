@@ -32,12 +32,14 @@ std::vector<LanguageKeys> keys_of_languages() {
 
 /// They point into `by_language`.
 std::vector<Key> keys_of_a_term(const std::vector<LanguageKeys>& by_language) {
-    std::vector<Key> keys{{"term", &id_shape, {}, "the term ID", true}};
+    std::vector<Key> keys{{"term", &id_shape, required, "the term ID"}};
     for (const LanguageKeys& one : by_language) {
         const bool is_required = std::ranges::count(course_languages, one.language) > 0;
-        keys.push_back({one.name, &words_shape, {}, "the name", is_required});
-        keys.push_back(
-            {one.definition, &words_shape, {}, "a one-sentence definition", is_required});
+        for (Key key : {Key{one.name, &words_shape, {}, "the name"},
+                        Key{one.definition, &words_shape, {}, "a one-sentence definition"}}) {
+            key.required = is_required;
+            keys.push_back(key);
+        }
     }
     return keys;
 }

@@ -28,10 +28,10 @@ const Shape id_list_shape{.what = "a list of lessons", .item = &scenario::id_sha
 const Shape discussion_shape{
     .what = "a number of minutes", .scalar = scenario::Form::integer, .least = 0, .most = 600};
 constexpr scenario::Key module_keys[] = {
-    {"id", &scenario::id_shape, {}, "the module ID", true},
-    {"title", &scenario::text_shape, {}, "the module title", true},
-    {"question", &scenario::text_shape, {}, "the question that the module answers", true},
-    {"lessons", &id_list_shape, {}, "lesson IDs, in order", true},
+    {"id", &scenario::id_shape, scenario::required, "the module ID"},
+    {"title", &scenario::text_shape, scenario::required, "the module title"},
+    {"question", &scenario::text_shape, scenario::required, "the question that the module answers"},
+    {"lessons", &id_list_shape, scenario::required, "lesson IDs, in order"},
     {"further", &id_list_shape, {}, "IDs of optional lessons"},
     {"labs", &id_list_shape, {}, "IDs of labs"},
     {"story", &scenario::boolean_shape, "false", "its lessons are the chapters of one story"},
@@ -41,8 +41,8 @@ constexpr scenario::Key module_keys[] = {
 const Shape module_shape{.what = "a module", .keys = module_keys};
 const Shape modules_shape{.what = "a list of modules", .item = &module_shape, .items_least = 1};
 constexpr scenario::Key track_keys[] = {
-    {"id", &scenario::id_shape, {}, "the track ID", true},
-    {"title", &scenario::text_shape, {}, "the track title", true},
+    {"id", &scenario::id_shape, scenario::required, "the track ID"},
+    {"title", &scenario::text_shape, scenario::required, "the track title"},
     {"summary", &scenario::text_shape, {}, "what it covers"},
     {"modules", &modules_shape, {}, "its parts; default: the modules of the course"},
     {"formerly", &id_list_shape, {}, "lessons that it had earlier, whose answers are still graded"},
@@ -51,9 +51,9 @@ constexpr scenario::Key track_keys[] = {
 const Shape track_shape{.what = "a track", .keys = track_keys};
 const Shape tracks_shape{.what = "a list of tracks", .item = &track_shape};
 constexpr scenario::Key course_keys[] = {
-    {"course", &scenario::id_shape, {}, "the course ID", true},
-    {"title", &scenario::text_shape, {}, "the course title", true},
-    {"modules", &modules_shape, {}, "the modules, in order", true},
+    {"course", &scenario::id_shape, scenario::required, "the course ID"},
+    {"title", &scenario::text_shape, scenario::required, "the course title"},
+    {"modules", &modules_shape, scenario::required, "the modules, in order"},
     {"tracks", &tracks_shape, {}, "ways through the course"},
 };
 const Shape course_shape{.what = "a course", .keys = course_keys};

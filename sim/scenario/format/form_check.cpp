@@ -1,12 +1,12 @@
 #include "core/base/assert.h"
 #include "core/base/error_code.h"
 #include "core/base/fixes.h"
+#include "core/base/utf8.h"
 #include "sim/scenario/diagnostics.h"
 #include "sim/scenario/event_fields.h"
 #include "sim/scenario/expression.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/input/punctuation.h"
-#include "sim/scenario/yaml/utf8.h"
 
 #include <fmt/format.h>
 
@@ -146,9 +146,9 @@ bool fits(std::string_view text, Form form) {
 std::optional<std::string> find_fault(std::string_view text, Form form) {
     std::string why;
     if (is_of(text, form, why)) return std::nullopt;
-    const std::string shown = count_characters(text) <= 60
+    const std::string shown = core::count_characters(text) <= 60
                                   ? std::string(text)
-                                  : std::string(first_characters(text, 57)) + "...";
+                                  : std::string(core::first_characters(text, 57)) + "...";
     const bool is_of_the_future =
         (form == Form::event_kind && is_event_of_the_future(text)) ||
         (form == Form::fix && std::ranges::find(future_fixes, text) != future_fixes.end());

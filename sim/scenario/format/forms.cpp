@@ -2,6 +2,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/int128.h"
+#include "core/base/strings.h"
 
 #include <fmt/format.h>
 
@@ -76,12 +77,6 @@ std::optional<std::int64_t> parse_quantity(std::string_view text, std::span<cons
     return static_cast<std::int64_t>(scaled / divisor);
 }
 
-std::string_view trim(std::string_view text) {
-    while (text.starts_with(' ')) text.remove_prefix(1);
-    while (text.ends_with(' ')) text.remove_suffix(1);
-    return text;
-}
-
 /// `name(a, b)` in its parts; nothing if it is not of that shape.
 struct Call {
     std::string_view name;
@@ -90,13 +85,13 @@ struct Call {
 std::optional<Call> parse_call(std::string_view text) {
     const std::size_t open = text.find('(');
     if (open == std::string_view::npos || open == 0 || !text.ends_with(')')) return std::nullopt;
-    Call call{trim(text.substr(0, open)), {}};
+    Call call{core::trim(text.substr(0, open)), {}};
     std::string_view rest = text.substr(open + 1, text.size() - open - 2);
     if (rest.find_first_of("()") != std::string_view::npos) return std::nullopt;
-    if (trim(rest).empty()) return call;
+    if (core::trim(rest).empty()) return call;
     for (;;) {
         const std::size_t comma = rest.find(',');
-        call.arguments.push_back(trim(rest.substr(0, comma)));
+        call.arguments.push_back(core::trim(rest.substr(0, comma)));
         if (comma == std::string_view::npos) return call;
         rest.remove_prefix(comma + 1);
     }
@@ -104,9 +99,9 @@ std::optional<Call> parse_call(std::string_view text) {
 
 std::optional<core::Duration> named_argument(std::string_view text, std::string_view name) {
     const std::size_t equals = text.find('=');
-    if (equals == std::string_view::npos || trim(text.substr(0, equals)) != name)
+    if (equals == std::string_view::npos || core::trim(text.substr(0, equals)) != name)
         return std::nullopt;
-    return parse_duration(trim(text.substr(equals + 1)));
+    return parse_duration(core::trim(text.substr(equals + 1)));
 }
 
 }  // namespace
@@ -235,13 +230,13 @@ std::optional<Comparison> parse_comparison(std::string_view text) {
         text.remove_prefix(sign.size());
         break;
     }
-    text = trim(text);
+    text = core::trim(text);
     if (const auto count = parse_integer(text)) {
         comparison.value = *count;
         return comparison;
     }
     if (text.ends_with('%')) {
-        const auto share = parse_integer(trim(text.substr(0, text.size() - 1)));
+        const auto share = parse_integer(core::trim(text.substr(0, text.size() - 1)));
         if (!share || *share < 0 || *share > 100) return std::nullopt;
         comparison.value = *share;
         comparison.unit = ValueUnit::percent;

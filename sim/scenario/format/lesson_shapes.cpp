@@ -35,7 +35,7 @@ constexpr Words pace_words[] = {"slow", "normal", "express"};
 const Shape pace_shape{.what = "a pace", .words = pace_words};
 
 constexpr Key answer_keys[] = {
-    {"text", &text_shape, {}, "the text of the answer", true},
+    {"text", &text_shape, required, "the text of the answer"},
     {"right",
      &right_shape,
      {},
@@ -63,12 +63,9 @@ const Shape compare_shape{.what = "a variant, or two of them",
                           .items_most = 2};
 
 constexpr Key chart_keys[] = {
-    {"figure", &words_shape, {}, "a check, a count or a metric", true},
-    {"of",
-     &ids_shape,
-     {},
-     "the variants to chart, one bar each; `story` is the base scenario",
-     true},
+    {"figure", &words_shape, required, "a check, a count or a metric"},
+    {"of", &ids_shape, required,
+     "the variants to chart, one bar each; `story` is the base scenario"},
 };
 const Shape chart_shape{.what = "a chart", .keys = chart_keys};
 
@@ -104,13 +101,10 @@ const Shape acts_shape{.what = "the allowed actions", .keys = acts_keys};
 const Shape search_runs_shape{
     .what = "a number of runs", .scalar = Form::integer, .least = 1, .most = 1000};
 constexpr Key search_keys[] = {
-    {"faults", &ids_shape, {}, "the fault models to search", true},
+    {"faults", &ids_shape, required, "the fault models to search"},
     {"runs", &search_runs_shape, "40", "the number of runs with faults"},
-    {"expect",
-     &expect_shape,
-     {},
-     "the checks, counts and metrics that must hold in each of those runs",
-     true},
+    {"expect", &expect_shape, required,
+     "the checks, counts and metrics that must hold in each of those runs"},
 };
 const Shape search_shape{.what = "a fault search", .keys = search_keys};
 const Shape varied_values_shape{
@@ -222,7 +216,7 @@ const Shape minutes_shape{
     .what = "a number of minutes", .scalar = Form::integer, .least = 1, .most = 60};
 constexpr Key lesson_keys[] = {
     {"id", &id_shape, {}, "the lesson's ID; default: the scenario's ID"},
-    {"title", &text_shape, {}, "the lesson's title, which should not reveal the answer", true},
+    {"title", &text_shape, required, "the lesson's title, which should not reveal the answer"},
     {"question",
      &text_shape,
      {},
@@ -233,9 +227,9 @@ constexpr Key lesson_keys[] = {
     {"terms", &ids_shape, {}, "glossary terms"},
     {"show", &show_shape, {}, "the views, nodes and metrics shown at the start"},
     {"table", &boolean_shape, "false", "collect the lesson's comparisons in one table, a row each"},
-    {"steps", &steps_shape, {}, "the steps, each with one of say, ask, compare and try", true},
+    {"steps", &steps_shape, required, "the steps, each with one of say, ask, compare and try"},
     {"lab", &lab_shape, {}, "makes the lesson a graded lab, whose last step is the task"},
-    {"takeaway", &text_shape, {}, "the main point to remember", true},
+    {"takeaway", &text_shape, required, "the main point to remember"},
     {"practice", &practice_shape, {}, "practical advice for real clusters"},
     {"simplified", &text_shape, {}, "what the simulation omits in this lesson"},
     {"notes", &text_shape, {}, "notes for the teacher"},

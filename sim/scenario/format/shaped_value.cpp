@@ -13,8 +13,13 @@ ShapedValue ShapedValue::operator[](std::string_view name) const {
     // Readers run after validation has failed, too: a file may have a map where none is allowed.
     if (key == nullptr && !shape_->takes_map()) return {nullptr, any_shape, place()};
     ASSERT(key != nullptr, "the format has no such key");
-    const Node* value = is_map() ? node_->find(name) : nullptr;
-    return {value, *key->shape, place(), key->fallback};
+    return (*this)[*key];
+}
+
+ShapedValue ShapedValue::operator[](const Key& key) const {
+    if (present() && !is_map() && key.name == shape_->word_key)
+        return {node_, *key.shape, outer_, fallback_};
+    return {is_map() ? node_->find(key.name) : nullptr, *key.shape, place(), key.fallback};
 }
 
 std::vector<ShapedValue> ShapedValue::items() const {
@@ -27,7 +32,8 @@ std::vector<ShapedValue> ShapedValue::items() const {
 
 std::vector<ShapedValue> ShapedValue::items_or_self() const {
     if (is_list()) return items();
-    if (present()) return {*this};
+    if (present())
+        return {{node_, shape_->item != nullptr ? *shape_->item : *shape_, outer_, fallback_}};
     return {};
 }
 

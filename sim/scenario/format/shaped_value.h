@@ -34,6 +34,7 @@ public:
 
     /// The value of a key. Pre: the shape has it.
     ShapedValue operator[](std::string_view key) const;
+    ShapedValue operator[](const Key& key) const;
     /// The items of a list; nothing if it is none.
     std::vector<ShapedValue> items() const;
     /// A list's items, or the one value that stands in its stead.

@@ -1,10 +1,10 @@
 #include "sim/scenario/format/validate.h"
 
 #include "core/base/api_key.h"
+#include "core/base/utf8.h"
 #include "sim/scenario/input/punctuation.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/settings/setting_catalog.h"
-#include "sim/scenario/yaml/utf8.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -16,8 +16,9 @@ namespace brokerscope::sim::scenario {
 namespace {
 
 std::string shorten(std::string_view text) {
-    return count_characters(text) <= 60 ? std::string(text)
-                                        : std::string(first_characters(text, 57)) + "...";
+    return core::count_characters(text) <= 60
+               ? std::string(text)
+               : std::string(core::first_characters(text, 57)) + "...";
 }
 
 /// `"abc"`, `a list`: what somebody wrote, for "found …".

@@ -1,8 +1,8 @@
 #include "sim/scenario/read/names.h"
 
+#include "core/base/utf8.h"
 #include "core/config/broker_config.h"
 #include "sim/scenario/transactions.h"
-#include "sim/scenario/yaml/utf8.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -31,8 +31,8 @@ bool DeclaredNames::dangling(std::string_view kind, std::string_view name,
                              const std::vector<std::string_view>& known, Place place) const {
     std::string help = did_you_mean(name, known);
     if (help.empty()) help = all_of(known);
-    diagnostics_.add(
-        place, fmt::format("there is no {} \"{}\"{}", kind, first_characters(name, 60), help));
+    diagnostics_.add(place, fmt::format("there is no {} \"{}\"{}", kind,
+                                        core::first_characters(name, 60), help));
     return false;
 }
 

@@ -20,17 +20,14 @@ public:
         : view_(view), diagnostics_(diagnostics), default_topic_(default_topic) {}
 
     Send read() {
+        read_keys(view_, send_, {diagnostics_});
         where();
         pace();
-        if (view_["key"].in_file()) send_.key = read_template(view_["key"]);
         value();
         if (view_["timestamp"].is_scalar()) timestamp(view_["timestamp"]);
-        if (view_["number"].in_file()) {
-            std::string why;
-            send_.number = Expression::parse(view_["number"].text(), why);
-        }
-        send_.wait = view_["wait"].boolean();
-        send_.transactions = read_transactions(view_["transaction"], diagnostics_);
+        if (send_.transactions.end == Transactions::End::next && !send_.transactions.abort.empty())
+            add(view_["transaction"]["abort"].place(),
+                "\"abort\" cannot be combined with \"end: next\"; abort in the last entry");
         first_and_last();
         return std::move(send_);
     }
@@ -38,54 +35,35 @@ public:
 private:
     void add(Place place, std::string message) { diagnostics_.add(place, std::move(message)); }
 
-    static std::optional<Template> read_template(const ShapedValue& view) {
-        std::string why;
-        return Template::parse(view.text(), why);
-    }
-
     /// To a topic, or by direct calls.
     void where() {
-        send_.topic = view_["topic"].string();
-        for (const ShapedValue& service : view_["calls"].items_or_self())
-            send_.calls.push_back(service.string());
-        send_.parallel = view_["parallel"].boolean();
         const bool calls = view_["calls"].in_file();
         if (!calls && !view_["topic"].in_file() && !default_topic_.empty())
             send_.topic = default_topic_;
         else if (calls == view_["topic"].in_file())
             add(calls ? view_["calls"].place() : view_.place(),
                 "a send entry needs exactly one of \"topic\" and \"calls\"");
-        if (view_["parallel"].in_file() && !calls)
-            add(view_["parallel"].place(), "\"parallel\" requires \"calls\"");
-        if (!view_["partition"].in_file()) return;
-        if (calls) add(view_["partition"].place(), "\"partition\" requires \"topic\"");
-        send_.partition = view_["partition"].small_integer();
+        if (calls && send_.partition)
+            add(view_["partition"].place(), "\"partition\" requires \"topic\"");
     }
 
     void pace() {
         const ShapedValue start = view_["start"], from = view_["from"];
         if (start.in_file() && from.in_file())
             add(from.place(), "\"start\" and \"from\" mean the same; remove one of them");
-        send_.start = (start.in_file() ? start : from).instant() - core::Instant{};
-        if (view_["to"].in_file()) {
-            send_.to = view_["to"].instant() - core::Instant{};
-            if (*send_.to <= send_.start)
-                add(view_["to"].place(), "\"to\" must be later than the time of the first record");
-        }
+        if (!start.in_file()) read_value(from, send_.start, {diagnostics_});
+        if (send_.to && *send_.to <= send_.start)
+            add(view_["to"].place(), "\"to\" must be later than the time of the first record");
         if (view_["every"].in_file() && view_["rate"].in_file())
             add(view_["rate"].place(),
                 "\"every\" and \"rate\" both set the send rate; remove one of them");
         const std::int64_t rate = parse_rate(view_["rate"].text()).value_or(0);
-        send_.every = rate > 0 ? core::seconds(1) / rate : view_["every"].duration();
-        count(rate);
+        if (rate > 0) send_.every = core::seconds(1) / rate;
+        if (!view_["count"].in_file()) count(rate);
     }
 
-    /// `count`, or as many as fit before `to`.
+    /// As many records as fit before `to`.
     void count(std::int64_t rate) {
-        if (view_["count"].in_file()) {
-            send_.count = std::max<std::int64_t>(view_["count"].integer(), 0);
-            return;
-        }
         const bool is_paced = view_["every"].in_file() || view_["rate"].in_file();
         if (!is_paced && !send_.to) return;  // one record
         if (!send_.to || send_.every.ns <= 0) {
@@ -109,20 +87,12 @@ private:
         const ShapedValue value = view_["value"], size = view_["size"];
         if (value.in_file() && size.in_file())
             add(size.place(), "\"value\" and \"size\" cannot be combined; remove one of them");
-        if (size.in_file()) {
-            send_.size = parse_size(size.text()).value_or(0);
-            if (*send_.size > value_bytes_max)
-                add(size.place(),
-                    fmt::format("\"size\" must be at most {}", size_to_string(value_bytes_max)));
-        } else if (value.is_null()) {
-            send_.is_tombstone = true;
-        } else {
-            std::string why;
-            send_.value = value.in_file() ? read_template(value) : Template::parse("{n}", why);
-        }
-        if (!view_["ratio"].in_file()) return;
-        if (!size.in_file()) add(view_["ratio"].place(), "\"ratio\" requires \"size\"");
-        send_.ratio = std::max(view_["ratio"].small_integer(), 1);
+        if (send_.size > value_bytes_max)
+            add(size.place(),
+                fmt::format("\"size\" must be at most {}", size_to_string(value_bytes_max)));
+        send_.is_tombstone = value.is_null();
+        std::string why;
+        if (!value.in_file() && !size.in_file()) send_.value = Template::parse("{n}", why);
     }
 
     /// `now`, `now - 7d`, `now + 2h`, or an expression for the milliseconds since 1970.
@@ -138,8 +108,6 @@ private:
                 add(view.place(), "this timestamp is before 1970; a run starts on January 1, 2026");
             return;
         }
-        std::string why;
-        send_.timestamp = Expression::parse(view.text(), why);
         if (!send_.timestamp)
             return add(view.place(),
                        "timestamp: expected milliseconds since 1970, such as 1700000000000 or "
@@ -176,18 +144,6 @@ private:
     Send send_;
 };
 
-DatabaseSpec read_database(const NamedValue& table) {
-    using Write = DatabaseSpec::Write;
-    DatabaseSpec database{.topic = *table.name};
-    database.write = read_word<Write>(
-        table.value["write"], {{"queue-first", Write::queue_first}, {"outbox", Write::outbox}},
-        Write::database_first);
-    for (const ShapedValue& record : table.value["rollback"].items())
-        if (const auto named = parse_record(record.text())) database.rollback.push_back(*named);
-    database.relay_every = table.value["relay.every"].duration();
-    return database;
-}
-
 ProducerSpec read_producer(const ShapedValue& view, const Cluster& cluster,
                            Diagnostics& diagnostics) {
     ProducerSpec producer;
@@ -200,15 +156,8 @@ ProducerSpec read_producer(const ShapedValue& view, const Cluster& cluster,
     for (const ShapedValue& entry : view["send"].items_or_self())
         producer.send.push_back(SendReader(entry, diagnostics).read());
     for (const NamedValue& table : view["database"].own_entries())
-        producer.database.push_back(read_database(table));
-    producer.on_failure = read_word<OnFailure>(
-        view["on.failure"],
-        {{"ignore", OnFailure::ignore}, {"stop", OnFailure::stop}, {"resend", OnFailure::resend}},
-        OnFailure::alarm);
-    producer.on_restart = read_word<OnRestart>(
-        view["on.restart"], {{"resend", OnRestart::resend}, {"again", OnRestart::again}},
-        OnRestart::next);
-    if (view["close.timeout"].in_file()) producer.close_timeout = view["close.timeout"].duration();
+        read_keys(table.value, producer.database.emplace_back(*table.name), {diagnostics});
+    read_keys(view, producer, {diagnostics});
     return producer;
 }
 
@@ -307,14 +256,11 @@ Send read_send(const ShapedValue& view, std::string_view default_topic, Diagnost
     return SendReader(view, diagnostics, default_topic).read();
 }
 
-void check_send_names(const ShapedValue& send, const DeclaredNames& names) {
-    for (const ShapedValue& service : send["calls"].items_or_self())
-        names.check_service(service.string(), service.place());
-    const std::string topic = send["topic"].string();
-    if (!is_topic_name(topic)) return;
+void check_send_partition(const ShapedValue& send, const DeclaredNames& names) {
+    const Topic* topic = names.topic(send["topic"].text());
     const ShapedValue partition = send["partition"];
-    if (names.check_topic(topic, send["topic"].place()) && partition.in_file())
-        names.check_partition({topic, partition.small_integer()}, partition.place());
+    if (topic != nullptr && partition.in_file())
+        names.check_partition({topic->name, partition.small_integer()}, partition.place());
 }
 
 namespace {
@@ -359,14 +305,9 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
         const ShapedValue& body = entry.value;
         Client client;
         client.family = *entry.name;
-        client.start = body["start"].duration();
-        client.rack = body["rack"].string();
-        if (body["restart.after"].in_file())
-            client.restart_after = body["restart.after"].duration();
-        const bool follows_version =
-            !body["profile"].in_file() && cluster.fixes.release() != core::default_release;
-        client.profile = follows_version ? std::string(Client::java) : body["profile"].string();
-        client.quota = read_quota(body["quota"]);
+        read_keys(body, client, {diagnostics});
+        if (!body["profile"].in_file() && cluster.fixes.release() != core::default_release)
+            client.profile = Client::java;
         const bool produces = body["send"].in_file() || body["transactions"].in_file();
         const bool consumes = body["assign"].in_file() || body["subscribe"].in_file();
         if (produces) client.producer = read_producer(body, cluster, diagnostics);
@@ -407,31 +348,12 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
     return clients;
 }
 
-Quota read_quota(const ShapedValue& view) {
-    Quota quota;
-    if (!view.is_map()) return quota;
-    const auto rate = [&](std::string_view key) -> std::optional<std::int64_t> {
-        if (!view[key].in_file()) return std::nullopt;
-        return view[key].text() == "none" ? Quota::none : view[key].bandwidth();
-    };
-    quota.producer_byte_rate = rate("producer.byte.rate");
-    quota.consumer_byte_rate = rate("consumer.byte.rate");
-    if (view["request.percentage"].in_file())
-        quota.request_percentage =
-            parse_integer(view["request.percentage"].text()).value_or(Quota::none);
-    return quota;
-}
-
 std::vector<Service> read_services(const ShapedValue& view, const Scenario& scenario,
                                    Diagnostics& diagnostics) {
     std::vector<Service> services;
     for (const NamedValue& entry : view.own_entries()) {
-        const ShapedValue& body = entry.value;
-        Service service{.id = *entry.name,
-                        .takes = body["takes"].latency(),
-                        .rate = parse_rate(body["rate"].text()).value_or(0),
-                        .queue = body["queue"].small_integer(),
-                        .effect = body["effect"].string()};
+        Service service{.id = *entry.name};
+        read_keys(entry.value, service, {diagnostics});
         check_free(service.id,
                    is_name_of_cluster(service.id, scenario.cluster) ||
                        scenario.client(service.id) != nullptr,
@@ -441,17 +363,33 @@ std::vector<Service> read_services(const ShapedValue& view, const Scenario& scen
     return services;
 }
 
+void check_declared(const ShapedValue& view, const DeclaredNames& names) {
+    const Shape& shape = view.shape();
+    if (view.is_map()) {
+        for (const Entry& entry : view.node()->entries)
+            if (const Key* key = shape.key(entry.key)) check_declared(view[*key], names);
+        for (const NamedValue& entry : view.own_entries()) check_declared(entry.value, names);
+    } else if (shape.item != nullptr) {
+        for (const ShapedValue& item : view.items_or_self()) check_declared(item, names);
+    } else if (&shape == &topic_name_shape && is_topic_name(view.text())) {
+        names.check_topic(view.text(), view.place());
+    } else if (&shape == &service_name_shape) {
+        names.check_service(view.text(), view.place());
+    } else if (&shape == &partition_shape && parse_partition(view.text())) {
+        names.check_partition(view.partition(), view.place());
+    } else if (&shape == &record_shape) {
+        if (const auto record = parse_record(view.text()))
+            names.check_record(*record, view.place());
+    }
+}
+
 void check_client_names(const ShapedValue& view, const DeclaredNames& names) {
-    for (const NamedValue& entry : view.own_entries()) {
-        const ShapedValue& body = entry.value;
-        for (const ShapedValue& send : send_entries(body)) check_send_names(send, names);
-        for (const NamedValue& table : body["database"].own_entries()) {
+    check_declared(view, names);
+    for (const NamedValue& client : view.own_entries()) {
+        for (const ShapedValue& send : send_entries(client.value))
+            check_send_partition(send, names);
+        for (const NamedValue& table : client.value["database"].own_entries())
             names.check_topic(*table.name, table.place);
-            for (const ShapedValue& record : table.value["rollback"].items())
-                if (const auto named = parse_record(record.text()))
-                    names.check_record(*named, record.place());
-        }
-        check_consumer_names(body, names);
     }
 }
 

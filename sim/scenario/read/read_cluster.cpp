@@ -1,5 +1,4 @@
 #include "core/config/broker_config.h"
-#include "sim/scenario/input/scalar_source.h"
 #include "sim/scenario/read/limits.h"
 #include "sim/scenario/read/read_controllers.h"
 #include "sim/scenario/read/readers.h"
@@ -15,23 +14,6 @@
 
 namespace brokerscope::sim::scenario {
 
-namespace {
-
-std::string read_words(const ShapedValue& view) {
-    return view.in_file() ? without_cjk_folds(view.text(), view.node()->folds) : view.string();
-}
-
-}  // namespace
-
-Text read_text(const ShapedValue& view) {
-    Text text;
-    if (view.is_scalar()) text.by_language.emplace("", read_words(view));
-    if (view.is_map())
-        for (const NamedValue& entry : view.own_entries())
-            text.by_language.emplace(*entry.name, read_words(entry.value));
-    return text;
-}
-
 Settings read_settings(const ShapedValue& view, core::ConfigRole role) {
     Settings settings;
     if (!view.is_map()) return settings;
@@ -42,15 +24,6 @@ Settings read_settings(const ShapedValue& view, core::ConfigRole role) {
 }
 
 namespace {
-
-Cpu read_cpu(const ShapedValue& view) {
-    Cpu cpu;
-    if (view.is_scalar()) return cpu;  // none
-    cpu.per_request = view["per.request"].duration();
-    cpu.per_kib = view["per.KiB"].duration();
-    cpu.four_copies = view["copies"].text() == "four";
-    return cpu;
-}
 
 /// The 1 of `broker-1`; nothing if the id does not end in a number that a broker may have.
 std::optional<std::int32_t> trailing_number(std::string_view id) {
@@ -69,6 +42,7 @@ public:
     explicit ClusterReader(Diagnostics& diagnostics) : diagnostics_(diagnostics) {}
 
     Cluster read(const ShapedValue& view) {
+        read_keys(view, cluster_, {diagnostics_});
         settings(view);
         cluster_.disk = read_disk(view["disk"], diagnostics_);
         version(view["version"]);
@@ -87,9 +61,8 @@ public:
         if (view["brokers"].is_list())
             for (const ShapedValue& item : view["brokers"].items())
                 remark_on_ignored(item["config"]);
-        cluster_.cpu = read_cpu(view["cpu"]);
-        cluster_.network.latency = view["network"]["latency"].latency();
-        cluster_.network.bandwidth = view["network"]["bandwidth"].bandwidth();
+        if (view["cpu"].text() != "none") read_keys(view["cpu"], cluster_.cpu, {diagnostics_});
+        read_keys(view["network"], cluster_.network, {diagnostics_});
         for (const NamedValue& entry : view["topics"].own_entries()) {
             topic(entry);
             check_brokers_at_boot(entry, cluster_.topics.back());
@@ -224,7 +197,7 @@ private:
         std::set<std::int32_t> numbers;
         for (const ShapedValue& item : view.items()) {
             Broker broker;
-            broker.id = item["id"].string();
+            read_keys(item, broker, {diagnostics_});
             if (parse_integer(broker.id) >= 0) broker.id.insert(0, "broker-");
             const auto number = trailing_number(broker.id);
             if (!number && is_id(broker.id))
@@ -237,13 +210,11 @@ private:
                     item["id"].place(),
                     fmt::format("duplicate broker ID {}; give each broker its own", *number));
             broker.node_id = core::BrokerId{number.value_or(0)};
-            broker.rack = item["rack"].string();
             broker.config = read_settings(item["config"], core::ConfigRole::broker);
             broker.config.insert(cluster_.config.begin(), cluster_.config.end());
             if (item["config"].present()) check(item["config"], broker.config);
             broker.disk =
                 item["disk"].present() ? read_disk(item["disk"], diagnostics_) : cluster_.disk;
-            if (item["start"].in_file()) broker.start = item["start"].duration();
             cluster_.brokers.push_back(std::move(broker));
         }
         if (!cluster_.brokers.empty() && cluster_.initial_brokers() == 0)
@@ -288,11 +259,7 @@ private:
                              fmt::format("\"{}\" starts with \"__\", which is reserved for "
                                          "internal topics; choose another name",
                                          topic.name));
-        if (view["partitions"].in_file())
-            topic.partitions =
-                std::clamp(view["partitions"].small_integer(), 1, topic_partitions_max);
-        if (view["replication.factor"].in_file())
-            topic.replication_factor = view["replication.factor"].small_integer();
+        read_keys(view, topic, {diagnostics_});
         if (view["replicas"].in_file()) placement(view, topic);
         if (topic.replication_factor > static_cast<std::int32_t>(cluster_.brokers.size()))
             diagnostics_.add(
@@ -339,7 +306,6 @@ private:
             if (list.items().size() != lists[0].items().size())
                 diagnostics_.add(list.place(),
                                  "all partitions of a topic must have the same number of replicas");
-            topic.replicas.push_back(std::move(replicas));
         }
         const auto partitions = static_cast<std::int32_t>(lists.size());
         const auto factor = static_cast<std::int32_t>(lists[0].items().size());
@@ -407,21 +373,13 @@ void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics&
 }
 
 std::vector<Link> read_links(const ShapedValue& network, const NetworkSpec& spec,
-                             const DeclaredNames& names) {
+                             const DeclaredNames& names, Diagnostics& diagnostics) {
     std::vector<Link> links;
     for (const ShapedValue& view : network["links"].items()) {
-        const std::vector<ShapedValue> ends = view["between"].items();
-        Link link;
-        if (ends.size() == 2) {
-            link.a = ends[0].string();
-            link.b = ends[1].string();
-            names.check_link_end(link.a, ends[0].place());
-            names.check_link_end(link.b, ends[1].place());
-        }
-        link.latency = view["latency"].present() ? view["latency"].latency() : spec.latency;
-        link.bandwidth =
-            view["bandwidth"].present() ? view["bandwidth"].bandwidth() : spec.bandwidth;
-        links.push_back(std::move(link));
+        links.push_back({.latency = spec.latency, .bandwidth = spec.bandwidth});
+        read_keys(view, links.back(), {diagnostics});
+        for (const ShapedValue& end : view["between"].items())
+            names.check_link_end(end.text(), end.place());
     }
     return links;
 }

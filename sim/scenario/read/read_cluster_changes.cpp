@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace brokerscope::sim::scenario {
 
@@ -37,29 +38,27 @@ std::vector<std::string_view> changeable_names(ConfigRole role, bool is_one_brok
     return names;
 }
 
-core::BrokerId read_broker(const ShapedValue& number, const DeclaredNames& names) {
+void check_broker_id(const ShapedValue& number, const DeclaredNames& names) {
     const core::BrokerId id{number.small_integer()};
-    if (!names.has_broker(id))
+    if (number.in_file() && !names.has_broker(id))
         names.reject(number.place(), fmt::format("there is no broker with ID {}", id.value));
-    return id;
 }
 
 }  // namespace
 
-SetConfig read_set_config(const ShapedValue& view, const DeclaredNames& names) {
-    if (!view.is_map()) return {};
+void complete_set_config(SetConfig& set, const ShapedValue& view, const DeclaredNames& names) {
+    if (!view.is_map()) return;
     const bool of_topic = view["topic"].in_file();
     const ShapedValue config = view[of_topic ? "config" : "broker.config"];
     if (!config.in_file() || view[of_topic ? "broker.config" : "config"].in_file() ||
         (of_topic && view["broker"].in_file())) {
         names.reject(view.place(), R"(set-config needs "topic" and "config", or "broker.config" )"
                                    R"(and optionally a "broker")");
-        return {};
+        return;
     }
     const ConfigRole role = of_topic ? ConfigRole::topic : ConfigRole::broker;
-    SetConfig set{view["topic"].string(), read_settings(config, role)};
-    if (is_topic_name(set.topic)) names.check_topic(set.topic, view["topic"].place());
-    if (view["broker"].in_file()) set.broker = read_broker(view["broker"], names);
+    set.config = read_settings(config, role);
+    check_broker_id(view["broker"], names);
     if (config.is_map() && config.node()->entries.empty())
         names.reject(config.place(), fmt::format(R"("{}" is empty; name a setting to change)",
                                                  of_topic ? "config" : "broker.config"));
@@ -70,26 +69,20 @@ SetConfig read_set_config(const ShapedValue& view, const DeclaredNames& names) {
                 config.place(),
                 fmt::format("changing {} at run time is not modeled yet; set-config takes {}", name,
                             fmt::join(allowed, ", ")));
-    return set;
 }
 
-Reassign read_reassign(const ShapedValue& view, const DeclaredNames& names) {
-    Reassign move{.partition = view["partition"].partition()};
-    if (parse_partition(view["partition"].text()))
-        names.check_partition(move.partition, view["partition"].place());
+void check_reassign(const Reassign& move, const ShapedValue& view, const DeclaredNames& names) {
+    std::set<std::int64_t> listed;
     for (const ShapedValue& number : view["replicas"].items()) {
-        const core::BrokerId id = read_broker(number, names);
-        if (std::ranges::count(move.replicas, id) > 0)
-            names.reject(number.place(),
-                         fmt::format("broker {} is listed twice for this partition", id.value));
-        move.replicas.push_back(id);
+        check_broker_id(number, names);
+        if (!listed.insert(number.integer()).second)
+            names.reject(number.place(), fmt::format("broker {} is listed twice for this partition",
+                                                     number.integer()));
     }
-    if (view["throttle"].in_file()) move.throttle = view["throttle"].bandwidth();
     const bool cancels = view["cancel"].boolean();
     if (view.is_map() && (cancels == view["replicas"].in_file() || (cancels && move.throttle)))
         names.reject(view.place(), R"(reassign needs "replicas" and optionally a "throttle", or )"
                                    R"(else "cancel: true")");
-    return move;
 }
 
 }  // namespace brokerscope::sim::scenario

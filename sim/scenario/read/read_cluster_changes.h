@@ -7,7 +7,7 @@
 
 namespace brokerscope::sim::scenario {
 
-SetConfig read_set_config(const ShapedValue& view, const DeclaredNames& names);
-Reassign read_reassign(const ShapedValue& view, const DeclaredNames& names);
+void complete_set_config(SetConfig& set, const ShapedValue& view, const DeclaredNames& names);
+void check_reassign(const Reassign& move, const ShapedValue& view, const DeclaredNames& names);
 
 }  // namespace brokerscope::sim::scenario

@@ -1,6 +1,6 @@
 #include "sim/scenario/read/read_controllers.h"
 
-#include "sim/scenario/format/forms.h"
+#include "sim/scenario/format/binding.h"
 
 #include <fmt/format.h>
 
@@ -50,7 +50,7 @@ std::vector<Controller> read_controllers(const ShapedValue& view, const Cluster&
     for (std::int32_t i = 1; i <= count; ++i)
         controllers.push_back({fmt::format("controller-{}", i), core::BrokerId{3'000 + i}});
     for (std::size_t i = 0; i < std::min(listed.size(), controllers.size()); ++i)
-        controllers[i].rack = listed[i]["rack"].string();
+        read_keys(listed[i], controllers[i], {diagnostics});
     if (count == 1 && !written.is_map()) return controllers;
 
     if (count > 1) {

@@ -131,15 +131,14 @@ private:
 
     /// Whether the file has that variant is for who knows them.
     void compare(const ShapedValue& view) {
-        Compared compared{.metric = view["metric"].string(), .variant = view["variant"].string()};
+        Compared compared;
+        read_keys(view, compared, {diagnostics_});
         if (const auto fault = find_metric_fault(compared.metric);
             fault && view["metric"].in_file())
             diagnostics_.add(view["metric"].place(), *fault);
         if (const auto partition = metric_partition(compared.metric))
             DeclaredNames(scenario_, diagnostics_)
                 .check_partition(*partition, view["metric"].place());
-        if (view["at.least"].in_file()) compared.at_least = parse_factor(view["at.least"].text());
-        if (view["at.most"].in_file()) compared.at_most = parse_factor(view["at.most"].text());
         if (!view["at.least"].in_file() && !view["at.most"].in_file())
             diagnostics_.add(
                 view.place(),

@@ -10,6 +10,7 @@
 namespace brokerscope::sim::scenario {
 namespace {
 
+/// Reads the keys of an action from their rows, and then applies the rules between them.
 class ActionReader {
 public:
     ActionReader(const DeclaredNames& names, Diagnostics& diagnostics, bool on_message)
@@ -38,47 +39,33 @@ private:
     }
 
     using Alternatives = decltype(Action::what);
-    template <class What>
-    using Kind = std::type_identity<What>;
 
-    /// The action whose word `name` is; nothing if it is none's. Each has its own `read`.
+    /// The action whose word `name` is; nothing if it is none's.
     template <class... What>
     std::optional<Action> read_named(const ShapedValue& view, std::string_view name,
                                      const std::variant<What...>*) {
         std::optional<Action> action;
-        const auto read_one = [&]<class One>(Kind<One> kind) {
+        const auto read_one = [&]<class One>(std::type_identity<One>) {
             if (name != One::word) return;
-            One what = read(kind, view[One::word]);
-            if constexpr (requires { what.log_dir; }) what.log_dir = log_dir(view[One::word]);
-            action.emplace(std::move(what));
+            const ShapedValue value = view[name];
+            One& what = action.emplace().what.template emplace<One>();
+            read_keys(value, what, reading());
+            if constexpr (requires { what.log_dir; })
+                if (!what.log_dir.empty())
+                    what.log_dir = names_.check_log_dir(what.log_dir, value["log.dir"].place());
+            complete(what, value);
         };
-        (read_one(Kind<What>{}), ...);
+        (read_one(std::type_identity<What>{}), ...);
         return action;
     }
 
-    /// The actions that take nodes alone: `{node: …}` or the node itself.
-    template <class What>
-        requires(
-            requires(What what) { What{what.node}; } && !requires(What what) { what.factor; } &&
-            !requires(What what) { what.nth; })
-    What read(Kind<What>, const ShapedValue& view) {
-        return {nodes(view)};
-    }
-
-    NodeRefs nodes(const ShapedValue& view) {
-        return read_nodes(view.is_map() ? view["node"] : view, names_);
-    }
-
-    LogDir log_dir(const ShapedValue& view) {
-        if (!view.is_map() || !view["log.dir"].in_file()) return {};
-        return names_.check_log_dir(view["log.dir"].text(), view["log.dir"].place());
-    }
+    Reading reading() const { return {diagnostics_, &names_}; }
 
     /// The conditions on a message in an action's map; nothing if there are none, which means the
     /// message of `when`.
-    std::optional<MessageFilter> filter(const ShapedValue& view,
-                                        std::vector<std::string_view> beside,
-                                        std::string_view action) {
+    std::optional<MessageFilter> filter(const ShapedValue& view, std::string_view action) {
+        std::vector<std::string_view> beside;
+        for (const Key& key : view.shape().keys) beside.push_back(key.name);
         MessageFilter filter;
         filter.fields = read_conditions(view, *event_kind("message.sent"), beside, names_);
         const bool none_written =
@@ -90,221 +77,82 @@ private:
         return std::nullopt;
     }
 
-    Lose read(Kind<Lose>, const ShapedValue& view) {
-        Lose lose{filter(view, {"notice"}, "lose")};
-        if (view.is_map() && view["notice"].text() == "silence") lose.notice = Notice::silence;
-        return lose;
+    /// Most actions have no rules between their keys.
+    template <class What>
+    void complete(What& what, const ShapedValue& view) {
+        if constexpr (requires { what.filter; }) what.filter = filter(view, What::word);
     }
 
-    Delay read(Kind<Delay>, const ShapedValue& view) {
-        Delay delay{filter(view, {"by", "until"}, "delay")};
-        if (view.is_scalar()) delay.by = view.latency();
-        if (!view.is_map()) return delay;
-        if (view["by"].in_file()) delay.by = view["by"].latency();
+    void complete(Delay& delay, const ShapedValue& view) {
+        delay.filter = filter(view, Delay::word);
         if (view["until"].in_file()) delay.until = read_event(view["until"], names_);
-        if (delay.by.has_value() == delay.until.has_value())
+        if (view.is_map() && delay.by.has_value() == delay.until.has_value())
             add(view.place(), "a delay needs exactly one of \"by\" and \"until\"");
-        return delay;
     }
 
-    Answer read(Kind<Answer>, const ShapedValue& view) {
-        Answer answer{filter(view, {"error"}, "answer")};
-        const std::string_view error = view.is_map() ? view["error"].text() : view.text();
-        answer.error = core::error_code_from(error).value_or(core::ErrorCode::none);
-        return answer;
+    // These take a value that is not a map.
+    void complete(Cut& cut, const ShapedValue& view) {
+        pair_of<&Cut::a, &Cut::b>.read(view, &cut, reading());
+    }
+    void complete(PartitionNetwork& partition, const ShapedValue& view) {
+        read_value(view, partition.sides, reading());
+    }
+    void complete(DeleteTopic& removal, const ShapedValue& view) {
+        read_value(view, removal.topic, reading());
+    }
+    void complete(Heal& heal, const ShapedValue& view) { read_value(view, heal.id, reading()); }
+    void complete(OneOf& one_of, const ShapedValue& view) {
+        for (const ShapedValue& item : view.items()) one_of.actions.push_back(read(item));
     }
 
-    Hold read(Kind<Hold>, const ShapedValue& view) { return {filter(view, {}, "hold")}; }
-
-    Cut read(Kind<Cut>, const ShapedValue& view) {
-        Cut cut;
-        const std::vector<ShapedValue> ends = view.items();
-        if (ends.size() != 2) return cut;
-        cut.a = read_nodes(ends[0], names_);
-        cut.b = read_nodes(ends[1], names_);
-        return cut;
-    }
-
-    PartitionNetwork read(Kind<PartitionNetwork>, const ShapedValue& view) {
-        PartitionNetwork partition;
-        for (const ShapedValue& side : view.items())
-            partition.sides.push_back(read_nodes(side, names_));
-        return partition;
-    }
-
-    OneWay read(Kind<OneWay>, const ShapedValue& view) {
-        return {read_nodes(view["from"], names_), read_nodes(view["to"], names_)};
-    }
-
-    Slow read(Kind<Slow>, const ShapedValue& view) {
-        Slow slow;
-        const std::vector<ShapedValue> ends = view["between"].items();
-        if (ends.size() == 2) {
-            slow.a = read_nodes(ends[0], names_);
-            slow.b = read_nodes(ends[1], names_);
-        }
-        if (view["latency"].in_file()) slow.latency = view["latency"].latency();
-        if (view["bandwidth"].in_file()) slow.bandwidth = view["bandwidth"].bandwidth();
+    void complete(Slow& slow, const ShapedValue& view) {
         if (view.is_map() && !slow.latency && !slow.bandwidth)
             add(view.place(), "slow needs a \"latency\" or a \"bandwidth\"");
-        return slow;
     }
 
-    PowerLoss read(Kind<PowerLoss>, const ShapedValue& view) {
-        PowerLoss power{nodes(view)};
-        if (!view.is_map()) return power;
-        const std::string_view keep = view["keep"].text();
-        if (keep == "none") power.keep = Keep::none;
-        if (keep == "all") power.keep = Keep::all;
-        if (const ShapedValue& torn = view["torn"]; torn.in_file()) {
-            power.torn =
-                Torn{torn["partition"].partition(), parse_share(torn["at"].text()).value_or(0)};
-            if (parse_partition(torn["partition"].text()))
-                names_.check_partition(power.torn->partition, torn["partition"].place());
-            if (power.keep == Keep::all)
-                add(view["keep"].place(),
-                    "\"torn\" loses data, so it conflicts with \"keep: all\"; write \"keep: none\" "
-                    "or remove \"keep\"");
-        }
-        return power;
+    void complete(PowerLoss& power, const ShapedValue& view) {
+        if (power.torn && power.keep == Keep::all)
+            add(view["keep"].place(),
+                "\"torn\" loses data, so it conflicts with \"keep: all\"; write \"keep: none\" "
+                "or remove \"keep\"");
     }
 
-    template <class Slowed>
-        requires requires(Slowed what) { what.factor; }
-    Slowed read(Kind<Slowed>, const ShapedValue& view) {
-        Slowed slowed{nodes(view)};
-        if (view.is_map()) slowed.factor = view["factor"].integer();
-        return slowed;
-    }
-
-    DiskError read(Kind<DiskError>, const ShapedValue& view) {
-        DiskError error{nodes(view)};
-        if (!view.is_map()) return error;
-        const std::string_view operation = view["operation"].text();
-        if (operation == "read") error.operation = DiskOperation::read;
-        if (operation == "sync") error.operation = DiskOperation::sync;
-        error.nth = view["nth"].integer();
-        if (!view["partial"].in_file()) return error;
-        error.percent = parse_share(view["partial"].text()).value_or(0);
-        if (error.operation != DiskOperation::write)
+    void complete(DiskError& error, const ShapedValue& view) {
+        if (view["partial"].in_file() && error.operation != DiskOperation::write)
             add(view["partial"].place(),
                 "\"partial\" applies only to writes; remove it, or write \"operation: write\"");
-        return error;
     }
 
-    template <class Write>
-        requires(std::is_same_v<Write, DiskLoseWrite> || std::is_same_v<Write, DiskMisdirect>)
-    Write read(Kind<Write>, const ShapedValue& view) {
-        Write write{nodes(view)};
-        if (view.is_map()) write.nth = view["nth"].integer();
-        return write;
-    }
-
-    DiskCorrupt read(Kind<DiskCorrupt>, const ShapedValue& view) {
-        const DiskCorrupt corrupt{nodes(view), view["partition"].partition(),
-                                  core::Offset{parse_integer(view["offset"].text()).value_or(0)}};
-        if (parse_partition(view["partition"].text()))
-            names_.check_partition(corrupt.partition, view["partition"].place());
-        return corrupt;
-    }
-
-    CrashAt read(Kind<CrashAt>, const ShapedValue& view) {
-        const std::string_view applied = view["applied"].text();
-        return {nodes(view), view["operation"].integer(),
-                applied == "whole"  ? Applied::whole
-                : applied == "part" ? Applied::part
-                                    : Applied::none};
-    }
-
-    ClockSkew read(Kind<ClockSkew>, const ShapedValue& view) {
-        return {nodes(view), view["by"].instant() - core::Instant{}};
-    }
-    ClockDrift read(Kind<ClockDrift>, const ShapedValue& view) {
-        return {nodes(view), view["ppm"].integer()};
-    }
-
-    ClockForward read(Kind<ClockForward>, const ShapedValue& view) {
-        if (view.is_scalar()) return {view.duration()};
-        return {view["by"].duration(), view["over"].duration()};
-    }
-
-    Elect read(Kind<Elect>, const ShapedValue& view) {
-        Elect elect;
-        elect.partition = view["partition"].partition();
-        if (parse_partition(view["partition"].text()))
-            names_.check_partition(elect.partition, view["partition"].place());
-        elect.leader = read_nodes(view["leader"], names_);
+    void complete(Elect& elect, const ShapedValue& view) {
         for (const NodeRef& leader : elect.leader)
             names_.check_broker(leader, view["leader"].place());
-        elect.unclean = view["unclean"].boolean();
-        return elect;
     }
 
-    Scale read(Kind<Scale>, const ShapedValue& view) {
-        names_.check_family(view["client"].text(), view["client"].place());
-        return {view["client"].string(), view["instances"].small_integer()};
+    void complete(Scale& scale, const ShapedValue& view) {
+        names_.check_family(scale.client, view["client"].place());
     }
 
-    CreateTopic read(Kind<CreateTopic>, const ShapedValue& view) {
-        const Topic* topic = names_.topic(view["topic"].text());
-        if (topic == nullptr) return {};
-        return {*topic, topic->deleted && view.node()->entries.size() == 1};
+    /// `read_later_topics` has read its keys already.
+    void complete(CreateTopic& create, const ShapedValue& view) {
+        if (const Topic* topic = names_.topic(view["topic"].text()))
+            create = {*topic, topic->deleted && view.node()->entries.size() == 1};
     }
 
-    DeleteTopic read(Kind<DeleteTopic>, const ShapedValue& view) {
-        if (is_topic_name(view.text())) names_.check_topic(view.text(), view.place());
-        return {view.string()};
-    }
-
-    Heal read(Kind<Heal>, const ShapedValue& view) {
-        return {view.text() == "all" ? std::string{} : view.string()};
-    }
-
-    AddPartitions read(Kind<AddPartitions>, const ShapedValue& view) {
-        const AddPartitions growth{view["topic"].string(), view["to"].small_integer()};
-        if (!is_topic_name(growth.topic) ||
-            !names_.check_topic(growth.topic, view["topic"].place()))
-            return growth;
-        const std::int32_t before = names_.topic(growth.topic)->partitions;
-        if (growth.to <= before)
+    void complete(AddPartitions& growth, const ShapedValue& view) {
+        const Topic* topic = names_.topic(growth.topic);
+        if (topic != nullptr && growth.to <= topic->partitions)
             add(view["to"].place(),
                 fmt::format(
                     "\"to\" must be greater than the initial partition count of {}, which is {}",
-                    growth.topic, before));
-        return growth;
+                    growth.topic, topic->partitions));
     }
 
-    DeleteRecords read(Kind<DeleteRecords>, const ShapedValue& view) {
-        const DeleteRecords deletion{
-            view["partition"].partition(),
-            core::Offset{parse_integer(view["before"].text()).value_or(0)}};
-        if (parse_partition(view["partition"].text()))
-            names_.check_partition(deletion.partition, view["partition"].place());
-        return deletion;
-    }
-
-    ResetOffsets read(Kind<ResetOffsets>, const ShapedValue& view) {
-        using To = ResetOffsets::To;
-        ResetOffsets reset{.group = view["group"].string(), .topic = view["topic"].string()};
+    void complete(ResetOffsets& reset, const ShapedValue& view) {
         names_.check_group(reset.group, view["group"].place());
-        if (is_topic_name(reset.topic)) names_.check_topic(reset.topic, view["topic"].place());
-        const std::string_view to = view["to"].text();
-        if (to == "latest") {
-            reset.to = To::latest;
-        } else if (const auto offset = parse_integer(to)) {
-            reset.to = To::offset;
-            reset.offset = core::Offset{*offset};
-        } else if (to != "earliest") {
-            reset.to = To::time;
-            reset.time = view["to"].instant();
-        }
-        return reset;
     }
 
-    Expire read(Kind<Expire>, const ShapedValue& view) {
-        Expire expire{view["group"].string(), view["member"].string(),
-                      view["transaction"].string()};
-        if (!view.is_map()) return expire;
+    void complete(Expire& expire, const ShapedValue& view) {
+        if (!view.is_map()) return;
         if (expire.group.empty() == expire.transaction.empty())
             add(view.place(), R"("expire" needs exactly one of "group" and "transaction")");
         else if (!expire.group.empty())
@@ -313,40 +161,31 @@ private:
             add(view["member"].place(), R"(a transaction has no "member"; remove it)");
         else
             names_.check_transactional_id(expire.transaction, view["transaction"].place());
-        return expire;
     }
 
-    SetQuota read(Kind<SetQuota>, const ShapedValue& view) {
-        SetQuota set{.client = view["client"].string(), .quota = read_quota(view)};
+    void complete(SetQuota& set, const ShapedValue& view) {
+        read_keys(view, set.quota, reading());
         if (view.is_map() && set.quota == Quota{})
             add(view.place(),
                 "a quota needs \"producer.byte.rate\", \"consumer.byte.rate\" or "
                 "\"request.percentage\"");
         if (view["client"].in_file())
             set.clients = names_.check_clients(set.client, view["client"].place());
-        return set;
     }
 
-    SetConfig read(Kind<SetConfig>, const ShapedValue& view) {
-        return read_set_config(view, names_);
+    void complete(SetConfig& set, const ShapedValue& view) {
+        complete_set_config(set, view, names_);
     }
-    Reassign read(Kind<Reassign>, const ShapedValue& view) { return read_reassign(view, names_); }
+    void complete(Reassign& move, const ShapedValue& view) { check_reassign(move, view, names_); }
 
-    SendMore read(Kind<SendMore>, const ShapedValue& view) {
-        SendMore send{view["client"].string(), read_send(view, diagnostics_)};
-        check_send_names(view, names_);
-        if (!names_.check_producer(send.client, view["client"].place())) return send;
+    void complete(SendMore& send, const ShapedValue& view) {
+        send.entry = read_send(view, diagnostics_);
+        check_send_partition(view, names_);
+        if (!names_.check_producer(send.client, view["client"].place())) return;
         if (send.entry.calls.empty() && !names_.sends_to_topics(send.client))
             add(view["client"].place(), fmt::format("{} only calls services, so it has no "
                                                     "producer; name a client that sends to a topic",
                                                     send.client));
-        return send;
-    }
-
-    OneOf read(Kind<OneOf>, const ShapedValue& view) {
-        OneOf one_of;
-        for (const ShapedValue& item : view.items()) one_of.actions.push_back(read(item));
-        return one_of;
     }
 
     const DeclaredNames& names_;
@@ -377,7 +216,8 @@ public:
     Fault read(const ShapedValue& view) {
         Fault fault;
         fault.place = view.place();
-        fault.id = view["id"].string();
+        read_keys(view, fault, {diagnostics_});
+        check_declared(view, names_);
         fault.trigger = trigger(view);
         const auto* event = std::get_if<OnEvent>(&fault.trigger);
         // After a while, a message that was sent can still be in flight. A delivered one cannot.

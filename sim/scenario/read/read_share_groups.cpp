@@ -116,7 +116,8 @@ void check_share_consumer(const ShapedValue& view, const ConsumerSpec& consumer,
         const std::string why =
             R"(this requires a "share-consumer" with share.acknowledgement.mode: explicit)";
         reject_if_given(process["renew"], why, diagnostics);
-        if (consumer.process.on_error >= OnError::release)
+        if (consumer.process.on_error == OnError::release ||
+            consumer.process.on_error == OnError::reject)
             reject_if_given(process["on.error"], why, diagnostics);
         if (consumer.is_share && consumer.process.commit.every > 0)
             reject_if_given(process["commit"], why, diagnostics);

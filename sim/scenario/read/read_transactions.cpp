@@ -11,12 +11,6 @@ namespace brokerscope::sim::scenario {
 
 namespace {
 
-Transactions::End read_ending(const ShapedValue& view) {
-    using End = Transactions::End;
-    return read_word<End>(view, {{"abort", End::abort}, {"never", End::never}, {"next", End::next}},
-                          End::commit);
-}
-
 void check_processor(const ShapedValue& view, const ConsumerSpec& consumer,
                      Diagnostics& diagnostics) {
     using When = Commit::When;
@@ -54,19 +48,6 @@ std::vector<ShapedValue> send_entries(const ShapedValue& client) {
     return entries;
 }
 
-Transactions read_transactions(const ShapedValue& view, Diagnostics& diagnostics) {
-    if (!view.is_map()) return {.end = read_ending(view)};
-    Transactions transactions{.end = read_ending(view["end"])};
-    if (view["records"].in_file())
-        transactions.records = std::max<std::int64_t>(view["records"].integer(), 1);
-    for (const ShapedValue& number : view["abort"].items_or_self())
-        transactions.abort.push_back(number.integer());
-    if (transactions.end == Transactions::End::next && !transactions.abort.empty())
-        diagnostics.add(view["abort"].place(),
-                        "\"abort\" cannot be combined with \"end: next\"; abort in the last entry");
-    return transactions;
-}
-
 std::vector<Send> read_script(const ShapedValue& view, const Cluster& cluster,
                               Diagnostics& diagnostics) {
     const std::string only_topic = cluster.topics.size() == 1 ? cluster.topics.front().name : "";
@@ -90,7 +71,8 @@ std::vector<Send> read_script(const ShapedValue& view, const Cluster& cluster,
                 diagnostics.add(entry["partition"].place(),
                                 fmt::format("{} has no partition {}", only_topic, *send.partition));
         }
-        if (!entries.empty()) entries.back().transactions.end = read_ending(transaction["end"]);
+        if (!entries.empty())
+            read_value(transaction["end"], entries.back().transactions.end, {diagnostics});
     }
     return entries;
 }
@@ -112,9 +94,8 @@ void check_transactions(const ShapedValue& view, const ShapedValue& faults, cons
     const auto check_entry = [&](const ShapedValue& send, bool is_last) {
         report(send["transaction"], !is_transactional, needs_id);
         report(send["calls"], is_transactional, not_modeled);
-        const ShapedValue end =
-            send["transaction"].is_map() ? send["transaction"]["end"] : send["transaction"];
-        report(end, is_last && read_ending(end) == Transactions::End::next,
+        const ShapedValue end = send["transaction"]["end"];
+        report(end, is_last && end.text() == "next",
                "no entry follows that could continue this transaction; remove \"next\"");
     };
     const std::vector<ShapedValue> entries = send_entries(view);

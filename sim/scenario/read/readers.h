@@ -4,10 +4,9 @@
 
 #include "core/config/config_table.h"
 #include "sim/scenario/event_fields.h"
-#include "sim/scenario/format/shaped_value.h"
+#include "sim/scenario/format/binding.h"
 #include "sim/scenario/read/names.h"
 
-#include <initializer_list>
 #include <utility>
 
 namespace brokerscope::sim::scenario {
@@ -21,7 +20,7 @@ Disk read_disk(const ShapedValue& view, Diagnostics& diagnostics);
 void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics);
 /// Links, which may name clients. To be called when the clients are known.
 std::vector<Link> read_links(const ShapedValue& network, const NetworkSpec& spec,
-                             const DeclaredNames& names);
+                             const DeclaredNames& names, Diagnostics& diagnostics);
 
 /// Families unfolded, in file order. Names of topics and records are judged by
 /// `check_client_names`, when all clients are known.
@@ -32,16 +31,16 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
 Send read_send(const ShapedValue& view, Diagnostics& diagnostics);
 /// The same for an entry that may leave out its topic.
 Send read_send(const ShapedValue& view, std::string_view default_topic, Diagnostics& diagnostics);
-/// Whether its topic, partition and services are there.
-void check_send_names(const ShapedValue& send, const DeclaredNames& names);
+/// Reports each topic, partition, record and service in `view` that the scenario does not declare.
+void check_declared(const ShapedValue& view, const DeclaredNames& names);
+/// Reports a `partition` that the entry's topic does not have.
+void check_send_partition(const ShapedValue& send, const DeclaredNames& names);
 /// Pre: `scenario` has its clients.
 std::vector<Service> read_services(const ShapedValue& view, const Scenario& scenario,
                                    Diagnostics& diagnostics);
 void check_client_names(const ShapedValue& view, const DeclaredNames& names);
 /// The entries of a client's `send`, or of all its scripted transactions.
 std::vector<ShapedValue> send_entries(const ShapedValue& client);
-/// `transaction` of a send entry.
-Transactions read_transactions(const ShapedValue& view, Diagnostics& diagnostics);
 /// A client's `transactions`, as send entries that continue each other.
 std::vector<Send> read_script(const ShapedValue& view, const Cluster& cluster,
                               Diagnostics& diagnostics);
@@ -52,7 +51,6 @@ void check_transactions(const ShapedValue& view, const ShapedValue& faults, cons
 Settings read_producer_settings(const ShapedValue& client, Diagnostics& diagnostics);
 /// The consuming half of one client.
 ConsumerSpec read_consumer(const ShapedValue& client, Diagnostics& diagnostics);
-void check_consumer_names(const ShapedValue& client, const DeclaredNames& names);
 
 /// `earlier`: faults that are there already; `heal` may name them, too.
 std::vector<Fault> read_faults(const ShapedValue& view, const DeclaredNames& names,
@@ -84,17 +82,7 @@ void for_each_action(const ShapedValue& faults, std::string_view name, Visit&& v
 }
 
 Text read_text(const ShapedValue& view);
-/// Of a map that may have more to say.
-Quota read_quota(const ShapedValue& view);
 Settings read_settings(const ShapedValue& view, core::ConfigRole role);
-/// The value that a word stands for.
-template <class Enum>
-Enum read_word(const ShapedValue& view,
-               std::initializer_list<std::pair<std::string_view, Enum>> words, Enum otherwise) {
-    for (const auto& [word, value] : words)
-        if (view.text() == word) return value;
-    return otherwise;
-}
 
 /// `cluster.groups`. Pre: the cluster's version and settings have been read.
 void read_groups(const ShapedValue& view, Cluster& cluster, Diagnostics& diagnostics);

@@ -37,6 +37,22 @@ std::string yaml_scalar(std::string_view text) {
     return core::printable(quoted) + "\"";
 }
 
+BlockMap& BlockMap::add(std::string_view key, std::string_view yaml) {
+    text_ += '\n' + yaml_scalar(key) + (yaml.starts_with('\n') ? ":" : ": ");
+    // `yaml_scalar` escapes line breaks, so each one here starts a line of a nested block.
+    for (const char c : yaml) {
+        text_ += c;
+        if (c == '\n') text_ += "  ";
+    }
+    return *this;
+}
+
+std::string block_list(const std::vector<std::string>& yaml) {
+    std::string text;
+    for (const std::string& item : yaml) text += "\n- " + item;
+    return text;
+}
+
 std::string flow_list(const std::vector<std::string>& yaml) {
     std::string text = "[";
     for (const std::string& item : yaml) {

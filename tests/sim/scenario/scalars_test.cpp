@@ -178,5 +178,15 @@ TEST(RoundTrip, text_that_json_would_retype_is_quoted) {
     EXPECT_EQ(yaml_scalar("7"), "7");
 }
 
+TEST(Scalars, a_group_id_that_needs_quotes_is_written_so_that_it_reads_back) {
+    const auto loaded =
+        load(with("  brokers: 3\n", "  groups: {my group: {consumer.session.timeout.ms: 50000}}\n"),
+             "f");
+    ASSERT_TRUE(loaded);
+    const auto again = load(to_yaml(*loaded), "f");
+    ASSERT_TRUE(again);
+    EXPECT_TRUE(again->cluster.groups.contains("my group"));
+}
+
 }  // namespace
 }  // namespace brokerscope::sim::scenario

@@ -58,7 +58,8 @@ public:
         Consumer& own = consumer();
         if (fact.failed) {
             if (own.process->on_error == scenario::OnError::skip ||
-                own.process->on_error >= scenario::OnError::release)
+                own.process->on_error == scenario::OnError::release ||
+                own.process->on_error == scenario::OnError::reject)
                 release(record);
             return;
         }
