@@ -8,5 +8,5 @@ else()
 endif()
 brokerscope_library(core/base
     SOURCES api_key.cpp assert.cpp ${checksum} error_code.cpp hash.cpp printable.cpp random.cpp
-            releases.cpp types.cpp
+            releases.cpp strings.cpp types.cpp utf8.cpp
     LIBRARIES fmt::fmt ${checksum_library})

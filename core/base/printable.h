@@ -4,14 +4,10 @@
 // Such text may contain terminal escapes, line breaks or invalid UTF-8. Printed as it is, it could
 // forge a line of a report or corrupt the terminal.
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 
 namespace brokerscope::core {
-
-/// The length of the well-formed UTF-8 character at the start of `text`, or 0 if there is none.
-std::size_t utf8_character_length(std::string_view text);
 
 /// `text` as one line of valid UTF-8. Control characters become `\n`, `\r`, `\t` or `\u001b`, as do
 /// Unicode line separators and direction overrides; an invalid byte becomes `\xff`. Backslashes are

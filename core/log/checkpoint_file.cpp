@@ -1,4 +1,5 @@
 #include "core/log/checkpoint_file.h"
+#include "core/base/strings.h"
 
 #include <fmt/format.h>
 
@@ -15,13 +16,10 @@ std::string_view parent_of(std::string_view path) {
     return slash == std::string_view::npos ? std::string_view{} : path.substr(0, slash);
 }
 
-std::vector<std::string_view> split(std::string_view text, char separator) {
-    std::vector<std::string_view> parts;
-    while (!text.empty()) {
-        const std::size_t end = text.find(separator);
-        parts.push_back(text.substr(0, end));
-        text = end == std::string_view::npos ? std::string_view{} : text.substr(end + 1);
-    }
+/// A separator at the end does not start another part.
+std::vector<std::string_view> parts_of(std::string_view text, char separator) {
+    std::vector<std::string_view> parts = split(text, separator);
+    if (parts.back().empty()) parts.pop_back();
     return parts;
 }
 
@@ -69,14 +67,14 @@ std::expected<std::vector<std::string>, LogError> read_checkpoint(Storage& stora
     const auto bytes = read_file(storage, path);
     if (!bytes) return std::unexpected(bytes.error());
     if (!*bytes) return std::vector<std::string>{};
-    const auto lines = split(as_text(**bytes), '\n');
+    const auto lines = parts_of(as_text(**bytes), '\n');
     if (lines.size() < 2 || lines[0] != "0") return std::unexpected(LogError::corrupt);
     if (number_of(lines[1]) != static_cast<std::int64_t>(lines.size()) - 2)
         return std::unexpected(LogError::corrupt);
     return std::vector<std::string>(lines.begin() + 2, lines.end());
 }
 
-std::vector<std::string_view> words_of(std::string_view line) { return split(line, ' '); }
+std::vector<std::string_view> words_of(std::string_view line) { return parts_of(line, ' '); }
 
 std::optional<std::int64_t> number_of(std::string_view word) {
     std::int64_t value = 0;

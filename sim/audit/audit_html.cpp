@@ -2,7 +2,7 @@
 
 #include "core/base/shell_word.h"
 #include "sim/audit/summary.h"
-#include "sim/picture/export/xml_text.h"
+#include "sim/language/xml_text.h"
 
 namespace brokerscope::sim::audit {
 namespace {

@@ -1,8 +1,8 @@
 // The results of an audit for programs: JSON, JUnit XML and baselines.
 
 #include "sim/audit/summary.h"
+#include "sim/language/xml_text.h"
 #include "sim/scenario/config_files/text.h"
-#include "sim/tell/report/junit_text.h"
 
 #include <nlohmann/json.hpp>
 

@@ -1,5 +1,6 @@
 #include "sim/cli/compared_runs.h"
 
+#include "core/base/strings.h"
 #include "sim/scenario/write/stored_text.h"
 
 #include <algorithm>
@@ -7,12 +8,6 @@
 namespace brokerscope::sim::cli {
 
 namespace {
-
-std::string_view trim(std::string_view text) {
-    while (text.starts_with(' ')) text.remove_prefix(1);
-    while (text.ends_with(' ')) text.remove_suffix(1);
-    return text;
-}
 
 /// `cluster.disk.profile=hdd` -> `profile=hdd`; a name in double quotes may have dots.
 std::string_view last_part(std::string_view setting) {
@@ -28,7 +23,7 @@ ComparedRun compared_with(const ScenarioChoice& run, std::string_view written) {
     ComparedRun compared{"", run};
     while (!written.empty()) {
         const std::size_t end = std::min(written.find(';'), written.size());
-        const std::string_view part = trim(written.substr(0, end));
+        const std::string_view part = core::trim(written.substr(0, end));
         written.remove_prefix(std::min(end + 1, written.size()));
         if (part.empty()) continue;
         const bool is_setting = part.find('=') != std::string_view::npos;

@@ -1,4 +1,5 @@
 #include "sim/crash_test/frameworks.h"
+#include "core/base/strings.h"
 
 #include <algorithm>
 #include <array>
@@ -55,7 +56,7 @@ std::string_view find_framework(const Spec& spec, const Outcome& outcome,
     for (const std::string& client : outcome.clients) text += " " + client;
     for (const std::string& word : spec.typed_command) text += " " + word;
     for (const auto& [name, script] : spec.services) text += " " + script;
-    std::ranges::transform(text, text.begin(), [](unsigned char c) { return std::tolower(c); });
+    text = core::lowercase(text);
     for (const Framework& framework : frameworks)
         for (const std::string_view clue : framework.clues)
             if (!clue.empty() && text.contains(clue)) return framework.name;

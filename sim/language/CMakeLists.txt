@@ -20,5 +20,7 @@ endforeach()
 configure_file(compiled_catalogs.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp @ONLY)
 
 brokerscope_library(sim/language
-    SOURCES catalog.cpp plural.cpp speech.cpp text.cpp ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp
+    SOURCES catalog.cpp line_breaks.cpp plural.cpp speech.cpp text.cpp xml_text.cpp
+            ${CMAKE_CURRENT_BINARY_DIR}/compiled_catalogs.cpp
+    DEPENDS core/base
     LIBRARIES fmt::fmt)

@@ -1,6 +1,5 @@
 #include "sim/scenario/expression.h"
-
-#include "sim/scenario/yaml/utf8.h"
+#include "core/base/utf8.h"
 
 #include <array>
 #include <charconv>
@@ -42,7 +41,8 @@ private:
         if (at_ == text_.size())
             why_ = "the expression is incomplete";
         else
-            why_ = "unexpected \"" + std::string(first_characters(text_.substr(at_), 1)) + "\"";
+            why_ =
+                "unexpected \"" + std::string(core::first_characters(text_.substr(at_), 1)) + "\"";
         return false;
     }
     bool push(Op op, std::int64_t number = 0) {

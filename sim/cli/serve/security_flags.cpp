@@ -1,6 +1,7 @@
 #include "sim/cli/serve/security_flags.h"
 
 #include "core/base/printable.h"
+#include "sim/scenario/input/encoding.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/serve/security/tls_folder.h"
 
@@ -29,7 +30,7 @@ bool add_user(const std::string& text, security::Security& security) {
 std::expected<void, std::string> read_users(const std::string& path, security::Security& security) {
     const auto text = read_input_file(path, std::size_t{1} << 20);
     if (!text) return std::unexpected(fmt::format("--users {}: {}", path, text.error()));
-    std::istringstream lines(text->substr(text->starts_with("\xef\xbb\xbf") ? 3 : 0));
+    std::istringstream lines(scenario::decode_text(*text));
     std::string line;
     for (int number = 1; std::getline(lines, line); ++number) {
         if (line.ends_with('\r')) line.pop_back();

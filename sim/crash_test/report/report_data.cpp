@@ -5,8 +5,8 @@
 #include "sim/crash_test/report/report.h"
 #include "sim/crash_test/report/wording.h"
 #include "sim/crash_test/results/account.h"
+#include "sim/language/xml_text.h"
 #include "sim/scenario/config_files/text.h"
-#include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,6 +1,7 @@
 #include "sim/crash_test/report/wording.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "sim/crash_test/placeholders.h"
 
 #include <fmt/format.h>
@@ -129,9 +130,7 @@ std::vector<std::string> describe_harm(const TrialResult& trial, const Speech& s
 }
 
 std::string shortened(const std::string& item) {
-    std::size_t end = std::min(item.size(), item_bytes);
-    while (end < item.size() && (static_cast<unsigned char>(item[end]) & 0xc0) == 0x80) --end;
-    return item.substr(0, end) + (end < item.size() ? "…" : "");
+    return std::string(core::first_bytes(item, item_bytes)) + (item.size() > item_bytes ? "…" : "");
 }
 
 std::string program_title(const Spec& spec) {

@@ -1,35 +1,23 @@
 #include "sim/explain/text/wrapped_text.h"
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
+#include "sim/language/line_breaks.h"
 #include "sim/tell/report/figure_text.h"
-
-#include <utility>
 
 namespace brokerscope::sim {
 
 namespace {
 
-/// What stays in one piece at the front of `text`: up to a space, or an ideograph with the signs
-/// that must not begin a line, and those that must not end one.
+/// The start of `text`, up to the first place where a line may end.
 std::string_view piece_of(std::string_view text) {
-    for (const std::string_view opening : {"（", "“"})
-        if (text.starts_with(opening) && text.size() > opening.size())
-            return text.substr(0, opening.size() + piece_of(text.substr(opening.size())).size());
-    constexpr std::string_view closing[] = {"，", "。", "：", "；", "、", "）", "”", "？", "！"};
-    std::size_t end = 0;
-    while (end < text.size() && text[end] != ' ') {
-        const auto byte = static_cast<unsigned char>(text[end]);
-        const bool ideograph = byte >= 0xe3 && byte < 0xf0;
-        if (ideograph && end > 0) break;
-        end += byte < 0x80 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
-        if (ideograph) break;
+    std::string_view rest = text;
+    for (char32_t last = 0; !rest.empty();) {
+        const std::size_t at = text.size() - rest.size();
+        const char32_t next = core::take_character(rest);
+        if (next == ' ' || (at > 0 && may_break_between(last, next))) return text.substr(0, at);
+        last = next;
     }
-    for (bool more = true; std::exchange(more, false);)
-        for (const std::string_view sign : closing)
-            if (text.substr(end).starts_with(sign)) {
-                end += sign.size();
-                more = true;
-            }
-    return text.substr(0, end);
+    return text;
 }
 
 }  // namespace

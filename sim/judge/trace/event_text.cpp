@@ -3,6 +3,7 @@
 #include "core/base/api_key.h"
 #include "core/base/error_code.h"
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 
 #include <fmt/format.h>
 

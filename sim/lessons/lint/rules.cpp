@@ -1,5 +1,6 @@
 #include "sim/lessons/lint/rules.h"
 
+#include "core/base/utf8.h"
 #include "sim/lessons/challenge/challenge.h"
 #include "sim/lessons/challenge/exploration.h"
 #include "sim/lessons/lint/fair_comparison.h"
@@ -325,7 +326,7 @@ private:
 
     void caption(const Runs& runs, std::string_view language, Place place) {
         const std::string text = plain(runs);
-        const std::size_t length = length_of(text);
+        const std::size_t length = core::count_characters(text);
         // Who asks for one language and gets the other has been told of that.
         const std::string_view written = language_of(text);
         const std::size_t most = written == "zh" ? length_max_zh : length_max_en;
@@ -343,7 +344,8 @@ private:
         std::size_t slow = 0;
         for (std::size_t i = 0; i < prepared.steps.size() && !asks; ++i) {
             const PreparedStep& done = prepared.steps[i];
-            sum += static_cast<double>(length_of(plain(page.steps[i].text))) / letters_a_second;
+            sum += static_cast<double>(core::count_characters(plain(page.steps[i].text))) /
+                   letters_a_second;
             asks = lesson_.steps[i].question() != nullptr || done.beside ||
                    std::holds_alternative<Try>(lesson_.steps[i].what);
             if (asks || !done.stop) continue;

@@ -1,5 +1,6 @@
 #include "sim/lessons/lint/wording.h"
 
+#include "core/base/strings.h"
 #include "sim/lessons/model/written_text.h"
 #include "sim/tell/report/figure_words.h"
 
@@ -78,7 +79,7 @@ std::vector<std::string> misleading_in(const PreparedLesson& prepared, const Les
 std::string untranslated_term(const Text& text) {
     if (!text.by_language.contains("en") || !text.by_language.contains("zh")) return {};
     std::string english = " " + text_of(text.in("en"));
-    for (char& c : english) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    english = core::lowercase(english);
     for (const auto& term : {std::pair("idempoten", "幂等"), std::pair("transaction", "事务")}) {
         const std::size_t at = english.find(fmt::format(" {}", term.first));
         if (at == std::string::npos) continue;

@@ -1,5 +1,6 @@
 #include "sim/lessons/model/caption.h"
 
+#include "core/base/strings.h"
 #include "sim/scenario/format/forms.h"
 
 #include <fmt/format.h>
@@ -25,20 +26,10 @@ constexpr std::array<std::pair<std::string_view, Kind>, 11> functions = {
      {"count", Kind::count},
      {"figure", Kind::figure}}};
 
-std::string_view trim(std::string_view text) {
-    while (text.starts_with(' ')) text.remove_prefix(1);
-    while (text.ends_with(' ')) text.remove_suffix(1);
-    return text;
-}
-
-std::vector<std::string_view> split(std::string_view text) {
-    std::vector<std::string_view> parts;
-    for (;;) {
-        const std::size_t comma = text.find(',');
-        parts.push_back(trim(text.substr(0, comma)));
-        if (comma == std::string_view::npos) return parts;
-        text.remove_prefix(comma + 1);
-    }
+std::vector<std::string_view> arguments_in(std::string_view text) {
+    std::vector<std::string_view> parts = core::split(text, ',');
+    for (std::string_view& part : parts) part = core::trim(part);
+    return parts;
 }
 
 /// The arguments of `value.kind` into `value`; what is wrong with them, or nothing.
@@ -95,16 +86,16 @@ std::string take_arguments(Value& value, const std::vector<std::string_view>& ar
 }  // namespace
 
 std::expected<Value, std::string> parse_value(std::string_view text) {
-    text = trim(text);
+    text = core::trim(text);
     constexpr std::string_view at_the_right = "right:";
     const bool beside = text.starts_with(at_the_right);
-    if (beside) text = trim(text.substr(at_the_right.size()));
+    if (beside) text = core::trim(text.substr(at_the_right.size()));
     const std::size_t open = text.find('(');
     const std::size_t close = text.find(')');
     if (open == std::string_view::npos || close == std::string_view::npos || close < open)
         return std::unexpected(
             fmt::format("\"{}\" is not a value such as leo(orders/0) or count(dup-effect)", text));
-    const std::string_view name = trim(text.substr(0, open));
+    const std::string_view name = core::trim(text.substr(0, open));
     Value value{.beside = beside};
     std::vector<std::string_view> known;
     bool found = false;
@@ -117,12 +108,13 @@ std::expected<Value, std::string> parse_value(std::string_view text) {
     if (!found)
         return std::unexpected(
             fmt::format("unknown value \"{}\"{}", name, scenario::did_you_mean(name, known)));
-    const std::string fault = take_arguments(value, split(text.substr(open + 1, close - open - 1)));
+    const std::string fault =
+        take_arguments(value, arguments_in(text.substr(open + 1, close - open - 1)));
     if (!fault.empty()) return std::unexpected(fmt::format("{}: {}", name, fault));
-    std::string_view rest = trim(text.substr(close + 1));
+    std::string_view rest = core::trim(text.substr(close + 1));
     if (rest.empty()) return value;
     const char sign = rest.front();
-    const auto number = scenario::parse_integer(trim(rest.substr(1)));
+    const auto number = scenario::parse_integer(core::trim(rest.substr(1)));
     if ((sign != '+' && sign != '-') || !number || *number < 0)
         return std::unexpected(fmt::format(
             "\"{}\" is not supported: a value can only be followed by + or - and an integer",
@@ -158,7 +150,7 @@ std::expected<Caption, std::string> parse_caption(std::string_view text) {
         const std::string_view inside = text.substr(opening, end - opening);
         if (link) {
             const std::size_t bar = inside.find('|');
-            Piece piece{.term = std::string(trim(inside.substr(0, bar)))};
+            Piece piece{.term = std::string(core::trim(inside.substr(0, bar)))};
             if (!scenario::is_id(piece.term))
                 return std::unexpected(
                     fmt::format("\"{}\" is not a glossary ID such as high-watermark", piece.term));
@@ -198,13 +190,6 @@ std::string plain(const Runs& runs) {
     std::string text;
     for (const TextRun& run : runs) text += run.text;
     return text;
-}
-
-std::size_t length_of(std::string_view utf8) {
-    std::size_t length = 0;
-    for (const char c : utf8)
-        if ((static_cast<unsigned char>(c) & 0xc0U) != 0x80U) ++length;
-    return length;
 }
 
 }  // namespace brokerscope::sim::lesson

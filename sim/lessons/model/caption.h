@@ -110,7 +110,5 @@ Runs runs_of(const Caption& caption, const Cursor* cursor, const Glossary& gloss
              std::string_view language);
 /// The same without its links.
 std::string plain(const Runs& runs);
-/// Characters as a person counts them.
-std::size_t length_of(std::string_view utf8);
 
 }  // namespace brokerscope::sim::lesson

@@ -7,6 +7,7 @@
 #include "sim/lessons/model/caption.h"
 #include "sim/lessons/model/lab.h"
 #include "sim/lessons/play/progress_json.h"
+#include "sim/tell/report/figure_text.h"
 
 #include <fmt/format.h>
 
@@ -46,10 +47,11 @@ void Mark::count() {
 std::string marks_table(const std::vector<Mark>& marks, std::string_view language) {
     const Speech say(language);
     std::size_t widest = 4;
-    for (const Mark& mark : marks) widest = std::max(widest, length_of(core::printable(mark.name)));
+    for (const Mark& mark : marks)
+        widest = std::max(widest, columns_of(core::printable(mark.name)));
     const auto padded = [&](const std::string& raw_name) {
         const std::string name = core::printable(raw_name);
-        return name + std::string(widest - std::min(widest, length_of(name)), ' ');
+        return name + std::string(widest - std::min(widest, columns_of(name)), ' ');
     };
     std::string table =
         padded("") + say("  lessons  correct    hints  challenges  revealed  labs\n");

@@ -1,6 +1,11 @@
 #include "sim/lessons/play/search_tokens.h"
 
+#include "core/base/utf8.h"
+
+#include <utf8proc.h>
+
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 namespace brokerscope::sim::lesson {
@@ -9,10 +14,10 @@ namespace {
 
 constexpr std::size_t stem_least = 3;
 
-/// Quotes, dashes and Chinese punctuation.
-bool is_punctuation(std::string_view sign) {
-    return sign.starts_with("\xe2\x80") || sign.starts_with("\xe3\x80") ||
-           sign.starts_with("\xef\xbc") || sign.starts_with("\xef\xbd");
+/// Also symbols, spaces and controls, which follow it among the categories.
+bool is_punctuation(char32_t character) {
+    const utf8proc_category_t category = utf8proc_category(static_cast<std::int32_t>(character));
+    return category >= UTF8PROC_CATEGORY_PC;
 }
 
 bool replace_ending(std::string& word, std::string_view ending, std::string_view with = {}) {
@@ -27,17 +32,15 @@ bool replace_ending(std::string& word, std::string_view ending, std::string_view
 std::vector<std::string> tokens_of(std::string_view text) {
     std::vector<std::string> tokens;
     bool in_word = false;
-    for (std::size_t at = 0; at < text.size();) {
-        std::size_t end = at + 1;
-        while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) ++end;
-        const std::string_view sign = text.substr(at, end - at);
-        at = end;
+    while (!text.empty()) {
+        const std::string_view sign = core::first_characters(text, 1);
+        const char32_t character = core::take_character(text);
         char c = sign.front();
         if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
         const bool is_letter = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
         if (is_letter && !in_word) tokens.emplace_back();
         if (is_letter) tokens.back() += c;
-        if (is_ideograph(sign) && !is_punctuation(sign)) tokens.emplace_back(sign);
+        if (is_ideograph(sign) && !is_punctuation(character)) tokens.emplace_back(sign);
         in_word = is_letter;
     }
     return tokens;

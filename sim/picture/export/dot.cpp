@@ -1,6 +1,7 @@
 #include "sim/picture/export/dot.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "sim/judge/trace/event_text.h"
 
 #include <fmt/format.h>
@@ -23,13 +24,8 @@ std::string label_of(const trace::Event& event, const trace::NameTable& names) {
     for (const FieldSchema& field : kind.fields)
         fields += fmt::format("{}{} {}", fields.empty() ? "" : ", ", field.name,
                               format_field(field, words, names));
-    std::size_t longest = 44;
-    if (fields.size() > longest) {
-        // Not within a letter.
-        while ((static_cast<unsigned char>(fields[longest]) & 0xc0) == 0x80) --longest;
-        fields.resize(longest);
-        fields += "...";
-    }
+    constexpr std::size_t longest = 44;
+    if (fields.size() > longest) fields = std::string(core::first_bytes(fields, longest)) + "...";
     return fmt::format("#{} at {}\n{}\n{}", event.id.value, format_time(event.time), kind.kind,
                        fields);
 }

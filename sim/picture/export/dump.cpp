@@ -2,6 +2,7 @@
 
 #include "core/base/crc32c.h"
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/record/compression.h"
 #include "core/record/control.h"
 #include "core/record/record.h"
@@ -22,30 +23,6 @@ using core::Bytes;
 using core::BytesView;
 using Json = nlohmann::ordered_json;
 
-/// Is `bytes` text that JSON can carry?
-bool is_utf8(BytesView bytes) {
-    std::size_t i = 0;
-    while (i < bytes.size()) {
-        const auto lead = std::to_integer<unsigned>(bytes[i]);
-        const std::size_t more = lead < 0x80   ? 0
-                                 : lead < 0xc2 ? 4
-                                 : lead < 0xe0 ? 1
-                                 : lead < 0xf0 ? 2
-                                 : lead < 0xf5 ? 3
-                                               : 4;
-        if (more > 3 || bytes.size() - i <= more) return false;
-        for (std::size_t k = 1; k <= more; ++k)
-            if ((std::to_integer<unsigned>(bytes[i + k]) & 0xc0) != 0x80) return false;
-        const unsigned second = more == 0 ? 0 : std::to_integer<unsigned>(bytes[i + 1]);
-        // Overlong forms, surrogates, and what lies beyond the last code point.
-        if ((lead == 0xe0 && second < 0xa0) || (lead == 0xed && second > 0x9f) ||
-            (lead == 0xf0 && second < 0x90) || (lead == 0xf4 && second > 0x8f))
-            return false;
-        i += more + 1;
-    }
-    return true;
-}
-
 std::string hex_of(BytesView bytes) {
     std::string text;
     for (const std::byte byte : bytes)
@@ -55,7 +32,7 @@ std::string hex_of(BytesView bytes) {
 
 Json dumped(const std::optional<BytesView>& bytes) {
     if (!bytes) return nullptr;
-    if (is_utf8(*bytes)) return {{"utf8", core::as_text(*bytes)}};
+    if (core::is_utf8(core::as_text(*bytes))) return {{"utf8", core::as_text(*bytes)}};
     return {{"hex", hex_of(*bytes)}};
 }
 
@@ -70,7 +47,7 @@ Json dumped(const core::RecordView& record) {
     record.headers.for_each([&](const core::RecordHeader& header) {
         const BytesView key = core::as_bytes(header.key);
         Json pair;
-        pair["key"] = is_utf8(key) ? Json(header.key) : dumped(key);
+        pair["key"] = core::is_utf8(core::as_text(key)) ? Json(header.key) : dumped(key);
         pair["value"] = dumped(header.value);
         json["headers"].push_back(std::move(pair));
     });
@@ -347,7 +324,8 @@ std::string_view take_line(std::string_view& rest) {
 }
 
 void dump_checkpoint(BytesView content, Output& output) {
-    if (!is_utf8(content)) return output.damage(0, "the file is not UTF-8 text");
+    if (!core::is_utf8(core::as_text(content)))
+        return output.damage(0, "the file is not UTF-8 text");
     std::string_view rest = core::as_text(content);
     const auto at = [&] { return content.size() - rest.size(); };
     if (take_line(rest) != "0") return output.damage(0, "the checkpoint's version is not 0");
@@ -371,7 +349,8 @@ void dump_checkpoint(BytesView content, Output& output) {
 
 /// `version: 0`, `node.id=1`: a name and its value a line.
 void dump_properties(BytesView content, std::string_view between, Output& output) {
-    if (!is_utf8(content)) return output.damage(0, "the file is not UTF-8 text");
+    if (!core::is_utf8(core::as_text(content)))
+        return output.damage(0, "the file is not UTF-8 text");
     std::string_view rest = core::as_text(content);
     Json json = Json::object();
     while (!rest.empty()) {

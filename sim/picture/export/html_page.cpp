@@ -1,7 +1,7 @@
 #include "sim/picture/export/page.h"
 
+#include "sim/language/xml_text.h"
 #include "sim/picture/export/svg.h"
-#include "sim/picture/export/xml_text.h"
 
 #include <fmt/format.h>
 

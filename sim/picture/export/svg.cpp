@@ -1,6 +1,6 @@
 #include "sim/picture/export/svg.h"
 
-#include "sim/picture/export/xml_text.h"
+#include "sim/language/xml_text.h"
 #include "sim/picture/scene/drawing/text_metrics.h"
 
 #include <fmt/format.h>

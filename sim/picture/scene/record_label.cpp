@@ -1,9 +1,9 @@
 #include "sim/picture/scene/record_label.h"
 
+#include "core/base/utf8.h"
 #include "sim/judge/view/records/batch_records.h"
 #include "sim/picture/scene/partition_nodes.h"
 #include "sim/scenario/format/forms.h"
-#include "sim/scenario/yaml/utf8.h"
 
 #include <fmt/format.h>
 
@@ -12,8 +12,6 @@
 #include <set>
 
 namespace brokerscope::sim::scene {
-
-using scenario::first_characters;
 
 RecordId shown_as(RecordId record, const scenario::Scenario& scenario, const TraceIndex& index,
                   const trace::NameTable& names) {
@@ -52,7 +50,7 @@ RecordLabels::RecordLabels(const scenario::Scenario& scenario, std::string_view 
     } else {
         for (int number = 1; const std::string& id : processors)
             prefixes_.emplace_back(id,
-                                   std::string(first_characters(id, 1)) +
+                                   std::string(core::first_characters(id, 1)) +
                                        (processors.size() > 1 ? fmt::format("{}:", number++) : ""));
     }
     for (const auto& [id, version] : versions) {
@@ -73,16 +71,17 @@ void RecordLabels::tell_apart() {
                    });
         };
         std::size_t length = 1;
-        while (is_shared(first_characters(client, length))) ++length;
-        prefix = first_characters(client, length);
+        while (is_shared(core::first_characters(client, length))) ++length;
+        prefix = core::first_characters(client, length);
         // shop-1 and shop-2: what differs is enough.
-        if (length > 2) prefix = prefix.substr(first_characters(client, length - 1).size()) + ":";
+        if (length > 2)
+            prefix = prefix.substr(core::first_characters(client, length - 1).size()) + ":";
         are_clear &= taken.insert(prefix).second && !prefix.contains(' ');
     }
     if (are_clear) return;
     std::map<std::string_view, int> with_initial;
     for (auto& [client, prefix] : prefixes_) {
-        const std::string_view initial = first_characters(client, 1);
+        const std::string_view initial = core::first_characters(client, 1);
         prefix = fmt::format("{}{}:", initial, ++with_initial[initial]);
     }
 }

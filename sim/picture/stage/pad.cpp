@@ -2,8 +2,8 @@
 
 #include "core/base/hash.h"
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "sim/picture/scene/record_label.h"
-#include "sim/scenario/yaml/utf8.h"
 
 #include <charconv>
 
@@ -35,7 +35,7 @@ std::string abbreviated(const std::string& key, const TextStyle& style, double w
     const std::string number = short_name(key) == key ? "" : " " + short_name(key);
     std::string text;
     for (std::size_t letters = number.empty() ? 6 : 4; letters > 0; --letters) {
-        text = std::string(scenario::first_characters(key, letters)) + number;
+        text = std::string(core::first_characters(key, letters)) + number;
         if (text_width(text, style) <= width) break;
     }
     return text;

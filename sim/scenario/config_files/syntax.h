@@ -32,7 +32,8 @@ struct SyntaxError {
 /// something only to Spring.
 std::expected<std::vector<Entries>, SyntaxError> parse_properties(std::string_view text);
 
-/// A YAML node, with aliases and merge keys resolved.
+/// A value of a configuration file, made from the parsed tree (input/tree.h) or from HCL. It also
+/// knows its file, because patches and overlays put the values of several files into one tree.
 struct YamlNode {
     enum class Type : std::uint8_t { null, scalar, list, map };
     Type type = Type::null;

@@ -1,6 +1,8 @@
 #pragma once
 // Decoding a file, and small operations on its text.
 
+#include "core/base/strings.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <initializer_list>
@@ -15,11 +17,11 @@ namespace brokerscope::sim::config_files {
 /// Returns nothing for a binary file.
 std::optional<std::string> decode(std::string_view bytes);
 
-std::string_view trim(std::string_view text);
-std::string lowercase(std::string_view text);
-std::string uppercase(std::string_view text);
-/// Keeps empty parts.
-std::vector<std::string_view> split(std::string_view text, char separator);
+using core::lowercase;
+using core::split;
+using core::trim;
+using core::uppercase;
+
 /// The nonempty parts between any of `separators`.
 std::vector<std::string_view> tokens(std::string_view text, std::string_view separators = " \t\n");
 /// A decimal number from 0 to INT32_MAX, and nothing else.

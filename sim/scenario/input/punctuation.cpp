@@ -1,6 +1,6 @@
 #include "sim/scenario/input/punctuation.h"
 
-#include "core/base/printable.h"
+#include "core/base/utf8.h"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "sim/scenario/input/scalar_source.h"
 
-#include "core/base/printable.h"
+#include "core/base/utf8.h"
 
 #include <algorithm>
 #include <charconv>

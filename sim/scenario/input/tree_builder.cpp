@@ -1,7 +1,7 @@
 #include "sim/scenario/input/tree_builder.h"
 
 #include "core/base/assert.h"
-#include "core/base/printable.h"
+#include "core/base/utf8.h"
 
 #include <fmt/format.h>
 

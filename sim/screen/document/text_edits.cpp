@@ -1,5 +1,6 @@
 #include "sim/screen/document/text_edits.h"
 
+#include "core/base/utf8.h"
 #include "sim/scenario/format/forms.h"
 #include "sim/scenario/yaml/set_path.h"
 #include "sim/scenario/yaml/yaml_text.h"
@@ -51,9 +52,9 @@ public:
     std::size_t offset_of(scenario::Place place) const {
         std::size_t at = text_.starts_with("\xEF\xBB\xBF") ? 3 : 0;
         for (std::int32_t line = 1; line < place.line; ++line) at = next_line(at);
-        for (std::int32_t column = 1; column < place.column && at < text_.size(); ++column)
-            for (++at; (static_cast<unsigned char>(get(at)) & 0xC0U) == 0x80U;) ++at;
-        return at;
+        const auto before = static_cast<std::size_t>(std::max(place.column - 1, 0));
+        const std::string_view rest = std::string_view(text_).substr(std::min(at, text_.size()));
+        return at + core::first_characters(rest, before).size();
     }
 
     bool is_flow(const Node& map) const {

@@ -1,5 +1,6 @@
 #include "sim/screen/files/saving.h"
 
+#include "core/base/strings.h"
 #include "sim/judge/trace/files/trace_file.h"
 #include "sim/judge/trace/files/whole_file.h"
 #include "sim/language/speech.h"
@@ -22,7 +23,7 @@ bool loads_as_scenario(const std::string& bytes, const std::string& path) {
 }
 
 bool has_yaml_extension(std::string path) {
-    for (char& c : path) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    path = core::lowercase(path);
     return path.ends_with(".yaml") || path.ends_with(".yml");
 }
 

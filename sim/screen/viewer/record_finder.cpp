@@ -1,12 +1,12 @@
 #include "sim/screen/viewer/record_finder.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "sim/explain/rerun/trial.h"
 #include "sim/language/plural.h"
 #include "sim/language/speech.h"
 #include "sim/run/run.h"
 #include "sim/scenario/format/forms.h"
-#include "sim/scenario/yaml/utf8.h"
 
 #include <fmt/format.h>
 
@@ -18,7 +18,7 @@ namespace {
 
 std::string brief(const std::string& bytes) {
     const std::string text = core::printable(bytes);
-    const std::string_view start = scenario::first_characters(text, 40);
+    const std::string_view start = core::first_characters(text, 40);
     return std::string(start) + (start.size() < text.size() ? "…" : "");
 }
 

@@ -2,8 +2,8 @@
 
 #include "core/base/printable.h"
 #include "sim/language/speech.h"
+#include "sim/language/xml_text.h"
 #include "sim/search/sweep/search_coverage.h"
-#include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
 

@@ -4,11 +4,11 @@
 #include "core/base/printable.h"
 #include "sim/judge/metrics/rare_states.h"
 #include "sim/language/plural.h"
+#include "sim/language/xml_text.h"
 #include "sim/scenario/check_table.h"
 #include "sim/search/sweep/cause_text.h"
 #include "sim/search/sweep/search_coverage.h"
 #include "sim/search/sweep/step_kinds.h"
-#include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

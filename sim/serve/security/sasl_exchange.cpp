@@ -1,5 +1,6 @@
 #include "sim/serve/security/sasl_exchange.h"
 
+#include "core/base/strings.h"
 #include "sim/serve/security/base64.h"
 #include "sim/serve/security/openssl.h"
 
@@ -12,14 +13,8 @@ namespace brokerscope::sim::security {
 namespace {
 
 std::vector<std::string> split(std::string_view text, char separator) {
-    std::vector<std::string> parts(1);
-    for (const char c : text) {
-        if (c == separator)
-            parts.emplace_back();
-        else
-            parts.back() += c;
-    }
-    return parts;
+    const std::vector<std::string_view> parts = core::split(text, separator);
+    return {parts.begin(), parts.end()};
 }
 
 std::string unescaped(std::string name) {

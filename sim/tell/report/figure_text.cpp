@@ -1,8 +1,10 @@
 #include "sim/tell/report/figure_text.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 
 #include <fmt/format.h>
+#include <utf8proc.h>
 
 #include <algorithm>
 #include <initializer_list>
@@ -32,10 +34,9 @@ std::string in_units(std::int64_t value,
 
 std::size_t columns_of(std::string_view text) {
     std::size_t columns = 0;
-    for (const char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        if ((byte & 0xc0U) != 0x80U) columns += byte >= 0xe3U && byte < 0xf0U ? 2 : 1;
-    }
+    while (!text.empty())
+        columns += static_cast<std::size_t>(
+            utf8proc_charwidth(static_cast<std::int32_t>(core::take_character(text))));
     return columns;
 }
 

@@ -16,7 +16,7 @@ std::string factor_text(std::int64_t value, std::int64_t first);
 /// The name that `expect: metrics:` takes, of a key in a report.
 std::string_view plain(std::string_view key);
 
-/// How many columns a text takes on a terminal, near enough: an ideograph takes two.
+/// How many columns a text takes on a terminal: an ideograph takes two, and an accent none.
 std::size_t columns_of(std::string_view text);
 
 /// Columns as wide as what is in them.

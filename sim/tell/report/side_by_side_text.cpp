@@ -4,6 +4,7 @@
 #include "sim/tell/report/side_by_side.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "sim/tell/report/figure_text.h"
 
 #include <fmt/format.h>
@@ -29,9 +30,7 @@ std::string settings_text(const std::vector<SideRun>& runs) {
         constexpr std::size_t width = 32;
         if (yaml.empty()) return std::string("-");
         if (yaml.size() <= width) return yaml;
-        std::size_t end = width - 3;
-        while (end > 0 && (static_cast<unsigned char>(yaml[end]) & 0xc0U) == 0x80U) --end;
-        return yaml.substr(0, end) + "...";
+        return std::string(core::first_bytes(yaml, width - 3)) + "...";
     };
     for (std::size_t i = 1; i < runs.size(); ++i) {
         const std::vector<scenario::Difference>& settings = runs[i].settings;

@@ -105,7 +105,5 @@ TEST(Caption, what_is_wrong_is_said) {
     EXPECT_EQ(fault("[[No]]"), "\"No\" is not a glossary ID such as high-watermark");
 }
 
-TEST(Caption, length_counts_characters) { EXPECT_EQ(length_of("高水位 HW"), 6u); }
-
 }  // namespace
 }  // namespace brokerscope::sim::lesson

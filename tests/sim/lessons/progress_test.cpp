@@ -140,5 +140,12 @@ TEST(ProgressFile, is_valid_json_for_any_name) {
     EXPECT_TRUE(read_answers(progress.to_json()).has_value());
 }
 
+TEST(Marks, line_up_when_a_name_has_ideographs_or_accents) {
+    const std::vector<Mark> marks{{.name = "王小明", .is_graded = false},
+                                  {.name = "Zoe\u0308", .is_graded = false}};
+    EXPECT_THAT(marks_table(marks, "en"),
+                testing::HasSubstr("王小明  NOT GRADED\nZoe\u0308     NOT GRADED\n"));
+}
+
 }  // namespace
 }  // namespace brokerscope::sim::lesson

@@ -1,5 +1,6 @@
 #include "sim/judge/trace/files/whole_file.h"
 
+#include "core/base/utf8.h"
 #include "sim/judge/trace/files/output_target.h"
 #include "sim/platform/files.h"
 #include "sim/platform/system.h"
@@ -17,11 +18,8 @@ namespace {
 /// A name next to `place` that stays within the file system's limit of 255 bytes.
 std::string temporary_name(const std::filesystem::path& place, int attempt) {
     constexpr std::size_t stem_bytes_max = 200;
-    std::string stem = place.filename().generic_string();
     // Some file systems reject half a UTF-8 character.
-    std::size_t size = std::min(stem.size(), stem_bytes_max);
-    while (size > 0 && (stem[size] & 0xc0) == 0x80) --size;
-    stem.resize(size);
+    const std::string stem(core::first_bytes(place.filename().generic_string(), stem_bytes_max));
     const std::string suffix = attempt == 0 ? "" : fmt::format("-{}", attempt);
     return (place.parent_path() /
             fmt::format("{}.{}{}.part", stem, platform::this_process(), suffix))

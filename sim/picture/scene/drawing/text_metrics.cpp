@@ -1,5 +1,8 @@
 #include "sim/picture/scene/drawing/text_metrics.h"
 
+#include "core/base/utf8.h"
+#include "sim/language/line_breaks.h"
+
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -26,18 +29,6 @@ struct Range {
 constexpr std::string_view ellipsis = "…";
 constexpr char32_t first_ideograph = 0x4e00;
 
-/// Takes one sign from the front; a byte that is no UTF-8 counts as itself.
-char32_t take(std::string_view& text) {
-    const auto lead = static_cast<unsigned char>(text[0]);
-    std::size_t length = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-    if (length > text.size() || (lead >= 0x80 && lead < 0xc0)) length = 1;
-    char32_t sign = length == 1 ? lead : lead & (0x7fu >> length);
-    for (std::size_t i = 1; i < length; ++i)
-        sign = sign << 6 | (static_cast<unsigned char>(text[i]) & 0x3fu);
-    text.remove_prefix(length);
-    return sign;
-}
-
 /// Thousandths of an em.
 int advance_of(char32_t sign, const TextStyle& style) {
     if (style.face == Face::mono && sign < 0x2e80) return mono_advance;
@@ -49,21 +40,6 @@ int advance_of(char32_t sign, const TextStyle& style) {
 bool within(char32_t sign, std::span<const Range> ranges) {
     const auto above = std::ranges::upper_bound(ranges, sign, {}, &Range::first);
     return above != ranges.begin() && sign <= std::prev(above)->last;
-}
-
-/// An ideograph or a sign of its width: a line may be broken beside it.
-bool is_wide(char32_t sign) { return sign >= 0x2e80 && sign < 0xff60; }
-
-/// May not begin a line.
-bool closes(char32_t sign) {
-    constexpr std::u32string_view closing = U"、。，．：；？！）】》」』〉〕％…—·”’,.;:!?)]}%";
-    return closing.contains(sign);
-}
-
-/// May not end a line.
-bool opens(char32_t sign) {
-    constexpr std::u32string_view opening = U"（【《「『〈〔“‘([{";
-    return opening.contains(sign);
 }
 
 /// Is this space between a number and its unit, as in "13 ms"?
@@ -80,7 +56,7 @@ std::size_t fitting(std::string_view text, const TextStyle& style, double width)
     std::int64_t used = 0;
     while (!rest.empty()) {
         const std::size_t before = text.size() - rest.size();
-        used += advance_of(take(rest), style);
+        used += advance_of(core::take_character(rest), style);
         if (static_cast<double>(used) * style.size / 1000 > width) return before;
     }
     return text.size();
@@ -96,10 +72,9 @@ std::size_t line_end(std::string_view text, const TextStyle& style, double width
     while (!rest.empty()) {
         const std::size_t at = text.size() - rest.size();
         if (at > room) break;
-        const char32_t sign = take(rest);
+        const char32_t sign = core::take_character(rest);
         const bool at_space = sign == ' ';
-        const bool at_wide = at > 0 && last != ' ' && (is_wide(sign) || is_wide(last)) &&
-                             !closes(sign) && !opens(last);
+        const bool at_wide = at > 0 && last != ' ' && may_break_between(last, sign);
         const bool behind_space = last == ' ';
         // With no earlier place to break, that space is still better than the middle of a word.
         const bool is_joined =
@@ -110,7 +85,7 @@ std::size_t line_end(std::string_view text, const TextStyle& style, double width
     if (best > 0) return best;
     if (room > 0) return room;
     rest = text;  // not even one sign fits: one a line
-    take(rest);
+    core::take_character(rest);
     return text.size() - rest.size();
 }
 
@@ -122,7 +97,7 @@ std::string_view family_of(Face face) {
 
 double text_width(std::string_view utf8, const TextStyle& style) {
     std::int64_t sum = 0;
-    while (!utf8.empty()) sum += advance_of(take(utf8), style);
+    while (!utf8.empty()) sum += advance_of(core::take_character(utf8), style);
     return static_cast<double>(sum) * style.size / 1000;
 }
 
@@ -163,7 +138,7 @@ std::vector<std::string> wrap(std::string_view utf8, const TextStyle& style, dou
 
 bool has_glyphs(std::string_view utf8, Face face) {
     while (!utf8.empty()) {
-        const char32_t sign = take(utf8);
+        const char32_t sign = core::take_character(utf8);
         if (face == Face::mono && sign < 0x2e80) {
             if (!within(sign, mono_glyphs)) return false;
         } else if (sign >= first_ideograph && sign < first_ideograph + 64 * std::size(ideographs)) {

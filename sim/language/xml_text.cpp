@@ -1,6 +1,7 @@
-#include "sim/picture/export/xml_text.h"
+#include "sim/language/xml_text.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 
 #include <algorithm>
 
@@ -16,7 +17,7 @@ std::string_view xml_character(std::string_view character) {
     if (character == "\"") return "&quot;";
     if (character == "\t" || character == "\n") return character;
     const bool is_control = static_cast<unsigned char>(character.front()) < 0x20;
-    const bool is_noncharacter = character == "\xef\xbf\xbe" || character == "\xef\xbf\xbf";
+    const bool is_noncharacter = character == "\ufffe" || character == "\uffff";
     return is_control || is_noncharacter ? std::string_view() : character;
 }
 
@@ -32,5 +33,7 @@ std::string xml_text(std::string_view text) {
     }
     return out;
 }
+
+std::string junit_text(std::string_view text) { return xml_text(core::printable_lines(text)); }
 
 }  // namespace brokerscope::sim
