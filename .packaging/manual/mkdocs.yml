@@ -67,6 +67,7 @@ nav:
       - reference/commands.md
       - reference/command-line.md
       - reference/scenario-format.md
+      - reference/scenario-keys.md
       - reference/faults.md
       - reference/librdkafka-settings.md
       - reference/checks.md

@@ -11,17 +11,17 @@ namespace brokerscope::core {
 bool is_utf8(std::string_view text) { return utf8::is_valid(text.begin(), text.end()); }
 
 std::size_t utf8_character_length(std::string_view text) {
+    // Layout measures every label in every frame, and most of them are ASCII.
+    if (!text.empty() && static_cast<unsigned char>(text.front()) < 0x80) return 1;
     constexpr std::size_t longest = 4;
-    for (std::size_t length = 1; length <= std::min(text.size(), longest); ++length)
+    for (std::size_t length = 2; length <= std::min(text.size(), longest); ++length)
         if (is_utf8(text.substr(0, length))) return length;
     return 0;
 }
 
 char32_t take_character(std::string_view& text) {
     ASSERT(!text.empty());
-    // Layout measures every label in every frame, and most of them are ASCII.
-    const bool is_ascii = static_cast<unsigned char>(text.front()) < 0x80;
-    const std::size_t length = is_ascii ? 1 : utf8_character_length(text);
+    const std::size_t length = utf8_character_length(text);
     const char32_t character =
         length == 0 ? replacement_character : utf8::unchecked::peek_next(text.begin());
     text.remove_prefix(std::max<std::size_t>(length, 1));

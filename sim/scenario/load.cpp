@@ -215,6 +215,16 @@ private:
         unfilled_in_files_ = std::move(includes.unfilled);
     }
 
+    bool changes_lesson(const std::vector<Node>& variants) const {
+        const auto is_of_lesson = [](std::string_view path) { return path.contains("lesson"); };
+        return std::ranges::any_of(sets_, is_of_lesson, &Setting::path) ||
+               std::ranges::any_of(variants, [&](const Node& variant) {
+                   const Node* set = variant.find("set");
+                   return set != nullptr &&
+                          std::ranges::any_of(set->entries, is_of_lesson, &Entry::key);
+               });
+    }
+
     /// The story and each variant; returns the one that was asked for.
     std::optional<Scenario> judge(Node& document) {
         const Node* written = document.find("variants");
@@ -228,6 +238,8 @@ private:
                 "the scenario is too large to have this many variants; move some to another file");
             return std::nullopt;
         }
+        // It is valid already, and is most of the file. Each variant would copy and check it again.
+        if (!changes_lesson(variants)) document.remove("lesson");
         names_ = {std::string(story_name)};
         for (const Node& variant : variants)
             if (const Node* name = variant.find("name")) names_.push_back(name->scalar);

@@ -25,3 +25,20 @@ def test_effective_values(audit, title, encoding):
             assert found[unit].get(name) == value, (unit, name)
         assert unknown in found[unit]["?"]
         assert bool(unknown) == bool(found[unit]["?"]), found[unit]
+
+
+SAFE, UNSAFE = "spring.kafka.producer.acks=all\r\n", "spring.kafka.producer.acks=1\r\n"
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        SAFE.encode("utf-16") + UNSAFE.encode(),
+        SAFE.encode() + UNSAFE.encode("utf-16-le"),
+        UNSAFE.encode("utf-32"),
+    ],
+)
+def test_a_file_in_no_single_encoding_is_not_judged(audit, content):
+    audit.write({"safe/application.properties": SAFE, "app/application.properties": ""})
+    Path("app/application.properties").write_bytes(content)
+    assert "save it as UTF-8" in audit.values()["app/application.properties"]["?"]

@@ -2,14 +2,10 @@
 // BROKERSCOPE_REWRITE=1 updates the page.
 
 #include "core/protocol/api.h"
-#include "tests/support/paths.h"
+#include "tests/support/generated_table.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
-
-#include <cstdlib>
-#include <fstream>
-#include <sstream>
 
 namespace brokerscope::core {
 namespace {
@@ -36,19 +32,8 @@ std::string table_rows() {
 }
 
 TEST(Docs, the_api_page_lists_the_api_table) {
-    const std::string path = source_path("docs/reference/apis.md");
-    std::ostringstream content;
-    content << std::ifstream(path).rdbuf();
-    std::string page = content.str();
-    const std::size_t header = page.find(table_header);
-    ASSERT_NE(header, std::string::npos);
-    const std::size_t start = header + table_header.size();
-    const std::size_t length = page.find("\n\n", start - 1) + 1 - start;
-    if (std::getenv("BROKERSCOPE_REWRITE") != nullptr) {
-        std::ofstream(path) << page.replace(start, length, table_rows());
-        return;
-    }
-    EXPECT_EQ(page.substr(start, length), table_rows());
+    expect_generated_table("docs/reference/apis.md", table_header,
+                           [](const std::string&) { return table_rows(); });
 }
 
 }  // namespace

@@ -137,6 +137,8 @@ TEST_F(LessonFiles, marks_lists_missing_and_unknown_students_of_any_roster) {
              {"\xD1\xA7\xBA\xC5\n007\ns2\n", "s2"},
              {"Class list, term 2\n\nName;ID\nAda;7\nBob;s2\n", "Bob"},
              {"Course ID,CS-101\nStudent,\nName,ID\nPoints possible,\nBob,s2\nAda,7\n", "Bob"},
+             {"OrgDefinedId,Name\n#007,Ada\n#s2,Bob\n", "Bob"},
+             {"ID,Name\n=\"007\",Ada\n,Bob\n", "Bob"},
              {"s2\n007\n", "s2"}}) {
         write("roster.csv", roster);
         const Output marks = run("lesson marks --roster roster.csv a.json c.json");

@@ -23,11 +23,18 @@ struct OffsetCommitRequest {
             )
         };
 
-        WIRE_FIELDS(OffsetCommitRequestTopic,
-            (std::string, name, until(9))
-            (Uuid, topic_id, since(10))
-            (std::vector<OffsetCommitRequestPartition>, partitions)
-        )
+        // Not WIRE_FIELDS: programs initialize these members by position, in this order.
+        std::string name = {};
+        std::vector<OffsetCommitRequestPartition> partitions = {};
+        Uuid topic_id = {};
+
+        static constexpr bool has_wire_fields = true;
+        bool operator==(const OffsetCommitRequestTopic&) const = default;
+        static void describe(auto& codec, auto& self) {
+            codec.field(self.name, until(9));
+            codec.field(self.topic_id, since(10));
+            codec.field(self.partitions);
+        }
     };
 
     WIRE_FIELDS(OffsetCommitRequest,
@@ -51,11 +58,18 @@ struct OffsetCommitResponse {
             )
         };
 
-        WIRE_FIELDS(OffsetCommitResponseTopic,
-            (std::string, name, until(9) | FROM_REQUEST(name))
-            (Uuid, topic_id, since(10) | FROM_REQUEST(topic_id))
-            (std::vector<OffsetCommitResponsePartition>, partitions, FROM_REQUEST(partitions))
-        )
+        // Not WIRE_FIELDS: programs initialize these members by position, in this order.
+        std::string name = {};
+        std::vector<OffsetCommitResponsePartition> partitions = {};
+        Uuid topic_id = {};
+
+        static constexpr bool has_wire_fields = true;
+        bool operator==(const OffsetCommitResponseTopic&) const = default;
+        static void describe(auto& codec, auto& self) {
+            codec.field(self.name, until(9) | FROM_REQUEST(name));
+            codec.field(self.topic_id, since(10) | FROM_REQUEST(topic_id));
+            codec.field(self.partitions, FROM_REQUEST(partitions));
+        }
     };
 
     WIRE_FIELDS(OffsetCommitResponse,

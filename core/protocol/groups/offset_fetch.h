@@ -18,11 +18,18 @@ struct OffsetFetchRequest {
     using Response = struct OffsetFetchResponse;
 
     struct OffsetFetchRequestTopic {
-        WIRE_FIELDS(OffsetFetchRequestTopic,
-            (std::string, name, until(9))
-            (Uuid, topic_id, since(10))
-            (std::vector<std::int32_t>, partition_indexes)
-        )
+        // Not WIRE_FIELDS: programs initialize these members by position, in this order.
+        std::string name = {};
+        std::vector<std::int32_t> partition_indexes = {};
+        Uuid topic_id = {};
+
+        static constexpr bool has_wire_fields = true;
+        bool operator==(const OffsetFetchRequestTopic&) const = default;
+        static void describe(auto& codec, auto& self) {
+            codec.field(self.name, until(9));
+            codec.field(self.topic_id, since(10));
+            codec.field(self.partition_indexes);
+        }
     };
 
     struct OffsetFetchRequestGroup {
@@ -57,11 +64,18 @@ struct OffsetFetchResponse {
             )
         };
 
-        WIRE_FIELDS(OffsetFetchResponseTopic,
-            (std::string, name, until(9) | FROM_REQUEST(name))
-            (Uuid, topic_id, since(10))
-            (std::vector<OffsetFetchResponsePartition>, partitions, FROM_REQUEST(partition_indexes))
-        )
+        // Not WIRE_FIELDS: programs initialize these members by position, in this order.
+        std::string name = {};
+        std::vector<OffsetFetchResponsePartition> partitions = {};
+        Uuid topic_id = {};
+
+        static constexpr bool has_wire_fields = true;
+        bool operator==(const OffsetFetchResponseTopic&) const = default;
+        static void describe(auto& codec, auto& self) {
+            codec.field(self.name, until(9) | FROM_REQUEST(name));
+            codec.field(self.topic_id, since(10));
+            codec.field(self.partitions, FROM_REQUEST(partition_indexes));
+        }
     };
 
     struct OffsetFetchResponseGroup {

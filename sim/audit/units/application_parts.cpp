@@ -103,6 +103,27 @@ private:
         return use.library != nullptr ? use.library->defaults_of(use.version) : nullptr;
     }
 
+    /// The default of acks depends on the version, so a guess could pass an old client.
+    void apply_defaults(const Use& use, ConfigFile& file) const {
+        const bool is_stated = (statement_ != nullptr && statement_->library != nullptr) ||
+                               logged(ConfigRole::producer) != nullptr;
+        const auto decides = [](const Setting& one) {
+            return is_one_of(one.name, {"acks", "transactional.id"}) ||
+                   (one.name == "enable.idempotence" && one.value == "true");
+        };
+        if (use.has_unknown_version && !is_stated && file.producer &&
+            std::ranges::none_of(file.producer->settings, decides))
+            file.unknowns.push_back(
+                {.key = "library",
+                 .origin = use.origin,
+                 .why = translations("the version of {} was not found, and old ones default to "
+                                     "acks=1; set acks, or name the library",
+                                     use.name),
+                 .entry = "library: LIBRARY",
+                 .keeps_defaults = true});
+        use_defaults(file, *defaults_of(use));
+    }
+
     void add(const Use& use) {
         Roles missing;
         for (const ConfigRole role : client_roles)
@@ -118,7 +139,7 @@ private:
             // The readers of the other frameworks have their defaults.
             if (file.kind != FileKind::log &&
                 (file.kind == FileKind::spring || use.library->files == FileKind::client))
-                use_defaults(file, *defaults_of(use));
+                apply_defaults(use, file);
         }
         if (is_configured || use.has_role()) libraries_.insert(use.name);
         // Spring takes the settings of both roles from the files that were read.
@@ -172,7 +193,10 @@ private:
         ConfigFile file = file_for(&use, roles);
         const LibraryVersions& defaults = *defaults_of(use);
         std::set<std::string> names = use_code(file);
-        use_defaults(file, defaults);
+        if (stated() != nullptr)
+            apply_defaults(use, file);
+        else
+            use_defaults(file, defaults);
         if (file.producer) names.insert("acks");
         if (file.consumer) names.insert("auto.offset.reset");
         if (file.consumer && file.consumer->library == Library::librdkafka)

@@ -1,17 +1,19 @@
 // The variables and the command of an image (the Dockerfile reference).
 #include "sim/audit/units/project.h"
 
+#include <re2/re2.h>
+
 namespace brokerscope::sim::config_files {
 
 namespace {
 
 /// The words of a line, without their quotes.
-std::vector<std::string> words_of(std::string_view line) {
+std::vector<std::string> words_of(std::string_view line, char escape) {
     std::vector<std::string> words(1);
     char quote = 0;
     for (std::size_t i = 0; i < line.size(); ++i) {
         const char c = line[i];
-        if (c == '\\' && i + 1 < line.size())
+        if (c == escape && i + 1 < line.size())
             words.back() += line[++i];
         else if (quote != 0 ? c == quote : c == '"' || c == '\'')
             quote = quote != 0 ? '\0' : c;
@@ -24,8 +26,8 @@ std::vector<std::string> words_of(std::string_view line) {
     return words;
 }
 
-void add_variables(Container& image, const Entry& line) {
-    const std::vector<std::string> words = words_of(line.value);
+void add_variables(Container& image, const Entry& line, char escape) {
+    const std::vector<std::string> words = words_of(line.value, escape);
     for (const std::string& word : words) {
         const std::size_t sign = word.find('=');
         // The older form is `ENV NAME value`, which may have spaces.
@@ -45,6 +47,9 @@ Container image_of(const Project& project, const Document& file) {
     for (const std::string_view end : {"src/main/docker/", "docker/"})
         if (("/" + home).ends_with("/" + std::string(end))) home.resize(home.size() - end.size());
     image.sources.push_back(home.empty() ? "." : home);
+    // A parser directive at the top can change the escape character, as is usual on Windows.
+    static const RE2 backtick(R"(\A(?:#.*\n)*#\s*(?i:escape)\s*=\s*`)");
+    const char escape = RE2::PartialMatch(file.text, backtick) ? '`' : '\\';
     std::string instruction;
     bool is_continued = false;
     std::int32_t number = 0;
@@ -56,11 +61,11 @@ Container image_of(const Project& project, const Document& file) {
             instruction = uppercase(tokens(line).front());
             line.remove_prefix(instruction.size());
         }
-        is_continued = line.ends_with('\\');
+        is_continued = line.ends_with(escape);
         const Entry rest{"command",
                          std::string(line.substr(0, line.size() - (is_continued ? 1 : 0))), number,
                          file.path};
-        if (instruction == "ENV") add_variables(image, rest);
+        if (instruction == "ENV") add_variables(image, rest, escape);
         if (instruction == "CMD" || instruction == "ENTRYPOINT")
             image.command = {rest.key, image.command.value + " " + rest.value, number, file.path};
     }

@@ -42,18 +42,33 @@ public:
     explicit Finder(Project& project) : project_(project) {
         for (const std::string& path : project.paths)
             if (const auto ecosystem = ecosystem_of_manifest(name_in(path)))
-                at(folder_of(path), *ecosystem);
+                at(home_of_manifest(path), *ecosystem);
         for (const Part& part : project.parts)
             if (part.home && part.file.has_clients()) at(*part.home, ecosystem_of(part));
     }
 
-    void add_manifest(const Document& manifest) {
-        Application& application =
-            at(folder_of(manifest.path),
-               ecosystem_of_manifest(manifest.name).value_or(Ecosystem::other));
-        if (std::string version = spring_boot_version(manifest); !version.empty())
-            boot_versions_[application.home] = std::move(version);
-        const auto dependencies = dependencies_in(manifest);
+    void add_manifests(const std::vector<const Document*>& manifests) {
+        for (const Document* manifest : manifests)
+            if (ecosystem_of_manifest(manifest->name) == Ecosystem::jvm)
+                add_variables(*manifest, variables_[home_of_manifest(manifest->path)]);
+        for (const Document* manifest : manifests) {
+            Application& application =
+                at(home_of_manifest(manifest->path),
+                   ecosystem_of_manifest(manifest->name).value_or(Ecosystem::other));
+            std::vector<const Document*> files{manifest};
+            for (std::size_t i = 0; i < files.size(); ++i) {
+                add_dependencies(*files[i], application);
+                for (const std::string& path : included_manifests(*files[i]))
+                    if (const Document* more = project_.open(path);
+                        more != nullptr && !std::ranges::contains(files, more))
+                        files.push_back(more);
+            }
+        }
+    }
+
+    void add_dependencies(const Document& manifest, Application& application) {
+        const auto dependencies =
+            dependencies_in(manifest, variables_of(application.home).value_or(BuildVariables{}));
         if (!dependencies) return reject(manifest, dependencies.error());
         for (const Dependency& one : *dependencies) {
             const std::string suffix = one.version.empty() ? "" : " " + one.version;
@@ -61,15 +76,19 @@ public:
             bool is_known = false;
             for (const ClientLibrary& library : client_library_table()) {
                 if (library.ecosystem != application.ecosystem ||
-                    std::ranges::count(tokens(library.packages, "|"), one.name) == 0)
+                    !std::ranges::contains(tokens(library.packages, "|"), lowercase(one.name),
+                                           lowercase))
                     continue;
                 is_known = true;
                 // A starter or an extension has the version of its framework.
                 const bool is_own = !contains_any(one.name, {"starter", "quarkus"});
-                if (find_use(application, library) == nullptr)
-                    application.uses.push_back({&library,
-                                                std::string(library.name) + (is_own ? suffix : ""),
-                                                is_own ? one.version : "", origin});
+                const Use use{&library, std::string(library.name) + (is_own ? suffix : ""),
+                              is_own ? one.version : "", origin};
+                // One line can name the library, and a constraint elsewhere its version.
+                if (Use* known = find_use(application, library); known == nullptr)
+                    application.uses.push_back(use);
+                else if (known->version.empty() && !use.version.empty())
+                    *known = use;
             }
             if (!is_known && may_be_client(one))
                 application.uses.push_back({nullptr, one.name + suffix, "", origin});
@@ -119,7 +138,7 @@ public:
                                       std::ranges::any_of(application.uses, &Use::is_imported);
             // A parent project declares dependencies for its modules.
             if (!shows_client && (application.uses.empty() || parents.contains(key))) continue;
-            for (Use& use : application.uses) use_boot_version(application.home, use);
+            for (Use& use : application.uses) use_managed_version(application, use);
             found.push_back(std::move(application));
         }
         return found;
@@ -238,22 +257,42 @@ private:
         }
     }
 
-    /// Spring Boot chooses the versions that a project leaves out. Before 2.6, its client was 2.7.
-    void use_boot_version(std::string folder, Use& use) const {
-        while (!folder.empty() && !boot_versions_.contains(folder)) folder = parent_of(folder);
-        const auto boot = boot_versions_.find(folder);
-        if (!use.version.empty() || boot == boot_versions_.end() || use.library == nullptr) return;
-        const std::vector<std::string_view> numbers = split(boot->second, '.');
-        if (numbers.size() > 1 && std::pair(to_count(numbers[0]), to_count(numbers[1])) <
-                                      std::pair(std::optional(2), std::optional(6))) {
-            use.version = "2.7";
-            use.name += fmt::format(" (Boot {})", boot->second);
+    /// Those of the folder's build, and of the builds above it. Nothing if there is no such build.
+    std::optional<BuildVariables> variables_of(std::string folder) const {
+        std::optional<BuildVariables> all;
+        for (;; folder = parent_of(folder)) {
+            if (const auto own = variables_.find(folder); own != variables_.end())
+                (all ? *all : all.emplace()).insert(own->second.begin(), own->second.end());
+            if (folder.empty()) return all;
         }
+    }
+
+    /// Spring Boot chooses the versions that a project leaves out, unless `kafka.version` overrides
+    /// it. Before 2.6, its client was 2.7.
+    void use_managed_version(const Application& application, Use& use) const {
+        const auto variables = variables_of(application.home);
+        if (!use.version.empty() || use.library == nullptr || !variables ||
+            application.ecosystem != Ecosystem::jvm)
+            return;
+        const auto version_of = [&](std::string_view name) {
+            return pinned(expand_variables(fmt::format("${{{}}}", name), *variables));
+        };
+        const auto is_before = [](const std::string& version, std::pair<int, int> limit) {
+            const std::vector<std::string_view> numbers = split(version, '.');
+            return numbers.size() > 1 && std::pair(to_count(numbers[0]).value_or(0),
+                                                   to_count(numbers[1]).value_or(0)) < limit;
+        };
+        const std::string boot = version_of(boot_variable), client = version_of("kafka.version");
+        use.has_unknown_version =
+            boot.empty() && client.empty() && use.library->versions.size() > 1;
+        if (client.empty() ? !is_before(boot, {2, 6}) : !is_before(client, {3, 0})) return;
+        use.version = "2.7";
+        use.name += client.empty() ? " (Boot " + boot + ")" : " (kafka.version " + client + ")";
     }
 
     Project& project_;
     std::map<Key, Application> all_;
-    std::map<std::string, std::string> boot_versions_;
+    std::map<std::string, BuildVariables> variables_;  ///< by the folder of a JVM build
     std::set<std::size_t> importers_;
 };
 
@@ -273,7 +312,7 @@ std::vector<Application> find_applications(Project& project,
                                            const std::vector<const Document*>& manifests,
                                            const Statements& statements) {
     Finder finder(project);
-    for (const Document* manifest : manifests) finder.add_manifest(*manifest);
+    finder.add_manifests(manifests);
     finder.add_code();
     finder.add_parts(statements);
     return std::move(finder).finish();

@@ -15,6 +15,7 @@ struct Use {
     std::string version;                     ///< that decides the defaults
     Origin origin;                           ///< in the manifest, or else in the code
     bool is_imported = false;
+    bool has_unknown_version = false;  ///< its build fixes one, but not in the files that were read
     std::optional<Origin> producer = {}, consumer = {};  ///< where the code has that role
 
     const std::optional<Origin>& role(core::ConfigRole which) const {

@@ -221,10 +221,15 @@ std::vector<std::int32_t> numbers_of(std::string_view version) {
 }  // namespace
 
 const LibraryVersions* ClientLibrary::defaults_of(std::string_view version) const {
-    const std::vector<std::int32_t> numbers = numbers_of(version);
-    for (const LibraryVersions& some : versions)
-        if (some.below.empty() || (!numbers.empty() && numbers < numbers_of(some.below)))
+    const bool is_bound = version.starts_with('<');
+    const std::vector<std::int32_t> numbers = numbers_of(version.substr(is_bound ? 1 : 0));
+    for (const LibraryVersions& some : versions) {
+        std::vector<std::int32_t> limit = numbers_of(some.below);
+        limit.resize(std::max(limit.size(), numbers.size()));
+        if (some.below.empty() ||
+            (!numbers.empty() && (is_bound ? numbers <= limit : numbers < limit)))
             return &some;
+    }
     return nullptr;
 }
 

@@ -31,7 +31,7 @@ struct ClientLibrary {
     /// The kind of file that it takes its settings from, or `code`.
     FileKind files = FileKind::code;
 
-    /// An empty or invalid `version` is the newest.
+    /// An empty or invalid `version` is the newest. `<3` is the newest before 3.
     const LibraryVersions* defaults_of(std::string_view version) const;
 };
 

@@ -2,6 +2,8 @@
 
 #include "sim/scenario/config_files/text.h"
 
+#include <re2/re2.h>
+
 namespace brokerscope::sim::config_files {
 
 namespace {
@@ -11,37 +13,21 @@ constexpr std::size_t nowhere = std::string_view::npos;
 
 std::string_view extension_of(std::string_view name) { return name.substr(name.rfind('.') + 1); }
 
-/// The text between `open` and the next `close`; empty if there is none.
-std::string_view between(std::string_view text, std::string_view open, std::string_view close) {
-    const std::size_t start = text.find(open);
-    if (start == nowhere) return {};
-    text.remove_prefix(start + open.size());
-    return trim(text.substr(0, text.find(close)));
-}
-
 Dependencies of_npm(const Document& manifest) {
     Dependencies all;
-    for (const YamlNode& one : manifest.root()["dependencies"].children)
-        all.push_back({one.key, pinned(one.text), one.line});
+    for (const char* list : {"dependencies", "optionalDependencies"})
+        for (const YamlNode& one : manifest.root()[list].children) {
+            // An alias is `npm:NAME@VERSION`.
+            static const RE2 alias("npm:(@?[^@]+)@?(.*)");
+            std::string name = one.key, version = one.text;
+            RE2::FullMatch(one.text, alias, &name, &version);
+            all.push_back({std::move(name), pinned(version), one.line});
+        }
     return all;
 }
 
-void add_gradle(std::string_view line, std::int32_t number, Dependencies& all) {
-    const std::string_view scope = line.substr(0, line.find_first_of(" (\"'"));
-    if (scope.starts_with("//") || scope == "classpath" || is_for_tests(scope)) return;
-    const std::vector<std::string_view> words = tokens(line, " \t(),\"'");
-    for (std::size_t i = 1; i < words.size(); ++i) {
-        const std::vector<std::string_view> parts = split(words[i], ':');
-        if (parts.size() > 1 && parts[0].contains('.'))
-            all.push_back(
-                {std::string(parts[1]), parts.size() > 2 ? pinned(parts[2]) : "", number});
-        else if (words[i - 1] == "name:")
-            all.push_back({std::string(words[i]), pinned(between(line, "version:", ",")), number});
-    }
-}
-
 void add_go(std::string_view line, std::int32_t number, Dependencies& all) {
-    std::vector<std::string_view> words = tokens(line);
+    std::vector<std::string_view> words = tokens(line, " \t\"");
     std::erase(words, "require");
     if (words.size() > 1 && words[1].starts_with('v') && !contains_any(line, {"// indirect", "=>"}))
         all.push_back({std::string(words[0]), pinned(words[1]), number});
@@ -77,10 +63,11 @@ bool is_for_tests(std::string_view name) {
 }
 
 std::string pinned(std::string_view constraint) {
-    const std::size_t start = constraint.find_first_of("0123456789");
-    if (start == nowhere || constraint.substr(0, start).find_first_of("<>$!") != nowhere) return {};
-    constraint.remove_prefix(start);
-    return std::string(constraint.substr(0, constraint.find_first_not_of("0123456789.")));
+    static const RE2 exact(R"(^[^<>$!\d]*(\d+(?:\.\d+)*))"), bound(R"((<=?)\s*(\d+(?:\.\d+)*))");
+    std::string sign, version;
+    if (!RE2::PartialMatch(constraint, exact, &version))
+        RE2::PartialMatch(constraint, bound, &sign, &version);
+    return sign == "<" ? sign + version : version;
 }
 
 std::string package_name(std::string_view written) {
@@ -90,11 +77,18 @@ std::string package_name(std::string_view written) {
 }
 
 void add_requirement(std::string_view text, std::int32_t line, Dependencies& all) {
+    // A package from a URL is `NAME @ URL` or `URL#egg=NAME`, and a tag in the URL is its version.
+    static const RE2 egg(R"([#&]egg=([\w.-]+))"), tag(R"(\S@v?(\d+\.[\d.]+))");
     const std::size_t end = std::min(text.find_first_of(" \t=<>~![;@.("), text.size());
-    std::string name = package_name(text.substr(0, end));
+    std::string name(text.substr(0, end)), version;
+    RE2::PartialMatch(text, egg, &name);
     text.remove_prefix(end);
     if (text.starts_with('[')) text.remove_prefix(std::min(text.find(']'), text.size()));
-    if (!name.empty()) all.push_back({std::move(name), pinned(text), line});
+    if (text.contains(":/"))
+        RE2::PartialMatch(text, tag, &version);
+    else
+        version = pinned(text.substr(0, text.find(';')));
+    if (!name.empty()) all.push_back({package_name(name), std::move(version), line});
 }
 
 bool mentions_a_client(std::string_view text) {
@@ -106,15 +100,27 @@ bool mentions_a_client(std::string_view text) {
 }
 
 std::optional<Ecosystem> ecosystem_of_manifest(std::string_view name) {
-    if (is_one_of(name, {"pom.xml", "build.gradle", "build.gradle.kts"})) return Ecosystem::jvm;
+    if (is_one_of(name, {"pom.xml", "build.gradle", "build.gradle.kts", "gradle.properties"}) ||
+        name.ends_with(".versions.toml"))
+        return Ecosystem::jvm;
     if (name == "go.mod") return Ecosystem::go;
     if (name == "package.json") return Ecosystem::node;
     if (name == "Cargo.toml") return Ecosystem::rust;
-    if (is_one_of(extension_of(name), {"csproj", "fsproj"})) return Ecosystem::dotnet;
+    if (is_one_of(extension_of(name), {"csproj", "fsproj", "vbproj"}) ||
+        is_one_of(name, {"packages.config", "Directory.Build.props"}))
+        return Ecosystem::dotnet;
     if (is_one_of(name, {"pyproject.toml", "Pipfile", "setup.py", "setup.cfg"}) ||
-        (name.contains("requirements") && name.ends_with(".txt")))
+        (lowercase(name).contains("requirements") && name.ends_with(".txt")))
         return Ecosystem::python;
     return std::nullopt;
+}
+
+std::string home_of_manifest(std::string_view path) {
+    std::string folder = folder_of(path);
+    constexpr std::string_view catalogs = "gradle/";
+    if (path.ends_with(".versions.toml") && folder.ends_with(catalogs))
+        folder.resize(folder.size() - catalogs.size());
+    return folder;
 }
 
 Ecosystem ecosystem_of_code(std::string_view name) {
@@ -128,37 +134,67 @@ Ecosystem ecosystem_of_code(std::string_view name) {
                                : Ecosystem::other;
 }
 
-std::expected<Dependencies, SyntaxError> dependencies_in(const Document& manifest) {
+void add_variables(const Document& manifest, BuildVariables& variables) {
     const std::string& name = manifest.name;
-    if (is_for_tests(name)) return {};
+    if (name == "pom.xml") add_variables_of_pom(manifest.text, variables);
+    if (name.starts_with("build.gradle")) add_variables_of_gradle(manifest.text, variables);
+    if (name.ends_with(".versions.toml")) add_variables_of_catalog(manifest.text, variables);
+    if (name == "gradle.properties")
+        for (const Entry& entry : manifest.all_entries()) variables.emplace(entry.key, entry.value);
+}
+
+std::string expand_variables(std::string_view text, const BuildVariables& variables) {
+    // Variables can refer to each other in a circle, or multiply.
+    constexpr int replacements_max = 100;
+    std::string expanded(text);
+    std::size_t at = expanded.find("${");
+    for (int count = 0; at != nowhere && count < replacements_max; ++count) {
+        const std::size_t length = std::min(expanded.find('}', at), expanded.size()) - at;
+        const auto found = variables.find(std::string_view(expanded).substr(at + 2, length - 2));
+        if (found != variables.end()) expanded.replace(at, length + 1, found->second);
+        at = expanded.find("${", found != variables.end() ? at : at + 2);
+    }
+    return expanded;
+}
+
+std::expected<Dependencies, SyntaxError> dependencies_in(const Document& manifest,
+                                                         const BuildVariables& variables) {
+    const std::string& name = manifest.name;
+    if (is_for_tests(name) || name == "gradle.properties" || name.ends_with(".versions.toml"))
+        return {};
     if (name.ends_with(".toml") || name == "Pipfile") return dependencies_in_toml(manifest.text);
-    if (name == "pom.xml" || name.ends_with("proj")) return dependencies_in_xml(manifest.text);
-    if (name == "package.json") return of_npm(manifest);
+    if (name.starts_with("build.gradle")) return dependencies_in_gradle(manifest.text, variables);
+    if (name.ends_with("proj") || is_one_of(extension_of(name), {"xml", "config", "props"}))
+        return dependencies_in_xml(manifest.text, variables);
+    if (name == "package.json") {
+        if (manifest.error) return std::unexpected(*manifest.error);
+        return of_npm(manifest);
+    }
     Dependencies all;
     SetupReader setup;
     std::int32_t number = 0;
     for (const std::string_view whole : split(manifest.text, '\n')) {
         ++number;
-        const std::string_view line = trim(whole.substr(0, whole.find('#')));
-        if (name.starts_with("build.gradle"))
-            add_gradle(line, number, all);
-        else if (name == "go.mod")
+        const std::string_view line = trim(whole.substr(0, whole.find(" #")));
+        if (line.starts_with('#')) continue;
+        if (name == "go.mod")
             add_go(line, number, all);
-        else if (name.ends_with(".txt"))
-            add_requirement(line, number, all);
-        else
+        else if (name.starts_with("setup."))
             setup.add(line, number, all);
+        else
+            add_requirement(line, number, all);
     }
     return all;
 }
 
-std::string spring_boot_version(const Document& manifest) {
-    if (manifest.name == "pom.xml") return spring_boot_version_in_pom(manifest.text);
+std::vector<std::string> included_manifests(const Document& manifest) {
+    static const RE2 include(R"(^\s*(?:-r|--requirement)[ =]*(\S+))");
+    std::vector<std::string> paths;
+    if (!manifest.name.ends_with(".txt") || is_for_tests(manifest.name)) return paths;
     for (const std::string_view line : split(manifest.text, '\n'))
-        if (contains_any(line, {"org.springframework.boot'", "org.springframework.boot\""}) &&
-            trim(line).starts_with("id"))
-            return pinned(between(line, "version", "\n"));
-    return {};
+        if (std::string path; RE2::PartialMatch(line, include, &path))
+            paths.push_back(path_from(manifest.path, path));
+    return paths;
 }
 
 }  // namespace brokerscope::sim::config_files

@@ -113,6 +113,12 @@ bool is_test_folder(std::string_view name) {
 }
 
 void resolve_all(Project& project, const Statements& statements) {
+    for (const Document* document : project.pending()) {
+        if (!document->is_misencoded) continue;
+        project.claim(*document);
+        project.reject({.line = 1, .file = document->path}, document->name,
+                       translations("this file mixes encodings, or is UTF-32; save it as UTF-8"));
+    }
     const std::vector<const Document*> manifests = claim_manifests(project);
     for (const auto resolve :
          {resolve_dockerfiles, resolve_terraform, resolve_kubernetes, resolve_helm, resolve_compose,
@@ -158,12 +164,14 @@ std::string errors_of_named(const Project& project, bool has_units) {
 
 bool is_worth_parsing(const Source& source) {
     if (source.is_named) return true;
-    const std::string text = lowercase(decode(source.bytes).value_or(""));
+    const std::string text = lowercase(
+        misencoded_text(source.bytes).or_else([&] { return decode(source.bytes); }).value_or(""));
     const std::string_view name = split(source.path, '/').back();
     if (is_source_code(name))
         return contains_any(text + lowercase(name), {"kafka", "sarama", "franz-go"});
-    if (ecosystem_of_manifest(name))
-        return mentions_a_client(text) || text.contains("springframework.boot");
+    // A JVM build can define a module's versions under any name, and `-r` includes another file.
+    if (const auto ecosystem = ecosystem_of_manifest(name))
+        return ecosystem == Ecosystem::jvm || mentions_a_client(text) || text.contains("-r");
     return is_kustomization(name) || name == audit_file_name ||
            contains_any(name,
                         {"application", "appsettings", "compose", "values", ".tf", "kafka"}) ||

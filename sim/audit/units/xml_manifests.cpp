@@ -20,11 +20,16 @@ pugi::xml_node first_named(pugi::xml_node root, std::string_view name) {
     return root.find_node([&](pugi::xml_node node) { return node.name() == name; });
 }
 
+std::string managed_variable(std::string_view artifact) {
+    return "version of " + std::string(artifact);
+}
+
 /// A version may name a property: `${name}` in Maven, and `$(name)` in MSBuild.
-std::string resolved_version(pugi::xml_node root, std::string_view version) {
-    if (version.size() > 3 && version.starts_with('$'))
+std::string resolved_version(pugi::xml_node root, std::string_view version,
+                             const BuildVariables& variables) {
+    if (version.size() > 3 && version.starts_with("$("))
         version = first_named(root, version.substr(2, version.size() - 3)).child_value();
-    return pinned(version);
+    return pinned(expand_variables(version, variables));
 }
 
 /// Those of managed versions and of plugins are not dependencies of the program.
@@ -42,7 +47,8 @@ std::string_view metadata_of(pugi::xml_node item, const char* name) {
 
 }  // namespace
 
-std::expected<std::vector<Dependency>, SyntaxError> dependencies_in_xml(std::string_view text) {
+std::expected<std::vector<Dependency>, SyntaxError> dependencies_in_xml(
+    std::string_view text, const BuildVariables& variables) {
     std::int32_t line = 1;
     // Pre: the offsets ascend.
     auto line_at = [&, counted = std::size_t{0}](std::ptrdiff_t offset) mutable {
@@ -57,27 +63,44 @@ std::expected<std::vector<Dependency>, SyntaxError> dependencies_in_xml(std::str
             SyntaxError{line_at(parsed.offset), "invalid XML: " + lowercase(parsed.description())});
     std::vector<Dependency> all;
     document.find_node([&](pugi::xml_node node) {
-        const bool is_maven = is_maven_dependency(node);
-        if (!is_maven && std::string_view(node.name()) != "PackageReference") return false;
-        const std::string_view name =
-            is_maven ? node.child_value("artifactId") : metadata_of(node, "Include");
+        const std::string_view tag = node.name();
+        std::string name, version;
+        if (is_maven_dependency(node)) {
+            name = expand_variables(node.child_value("artifactId"), variables);
+            version = node.child("version") ? node.child_value("version")
+                                            : "${" + managed_variable(name) + "}";
+        } else if (tag == "PackageReference") {
+            name = metadata_of(node, "Include");
+            version = metadata_of(node, "Version");
+        } else if (tag == "package") {
+            name = metadata_of(node, "id");
+            version = metadata_of(node, "version");
+        }
         if (mentions_a_client(name))
-            all.push_back({std::string(name),
-                           resolved_version(document, is_maven ? node.child_value("version")
-                                                               : metadata_of(node, "Version")),
+            all.push_back({std::move(name), resolved_version(document, version, variables),
                            line_at(node.offset_debug())});
         return false;
     });
     return all;
 }
 
-std::string spring_boot_version_in_pom(std::string_view text) {
+void add_variables_of_pom(std::string_view text, BuildVariables& variables) {
     pugi::xml_document document;
     parse_xml(document, text);
-    const pugi::xml_node parent = first_named(document, "parent");
-    return std::string_view(parent.child_value("artifactId")) == "spring-boot-starter-parent"
-               ? pinned(parent.child_value("version"))
-               : "";
+    for (const pugi::xml_node property : document.first_child().child("properties").children())
+        variables[property.name()] = property.child_value();
+    const auto add_version = [&](pugi::xml_node node) {
+        const std::string_view artifact = node.child_value("artifactId");
+        const bool is_boot =
+            is_one_of(artifact, {"spring-boot-starter-parent", "spring-boot-dependencies"});
+        if (node.child("version"))
+            variables[is_boot ? std::string(boot_variable) : managed_variable(artifact)] =
+                node.child_value("version");
+    };
+    add_version(first_named(document, "parent"));
+    for (const pugi::xml_node one :
+         first_named(document, "dependencyManagement").child("dependencies").children())
+        add_version(one);
 }
 
 }  // namespace brokerscope::sim::config_files

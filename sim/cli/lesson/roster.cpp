@@ -47,8 +47,11 @@ std::vector<CsvRow> csv_rows(std::string_view text) {
     return rows;
 }
 
-/// A spreadsheet drops the leading zeros of a number.
+/// A spreadsheet drops the leading zeros of a number. Exports prevent that with `#007` or `="007"`.
 std::string roster_key(std::string_view id) {
+    if (id.starts_with("=\"") && id.ends_with('"') && id.size() > 2)
+        id = id.substr(2, id.size() - 3);
+    if (id.starts_with('#')) id.remove_prefix(1);
     std::string key = lesson::comparable_student_id(id);
     if (key.find_first_not_of("0123456789") == std::string::npos && !key.empty())
         key.erase(0, std::min(key.find_first_not_of('0'), key.size() - 1));
@@ -146,16 +149,19 @@ std::expected<void, std::string> compare_with_roster(std::vector<lesson::Mark>& 
     rows.erase(rows.begin(), first_student);
     for (const CsvRow& row : rows) {
         const std::string id = cell_of(row, *ids);
-        if (id.empty() || !listed.insert(roster_key(id)).second ||
-            submitted.contains(roster_key(id)))
+        if (!id.empty() &&
+            (!listed.insert(roster_key(id)).second || submitted.contains(roster_key(id))))
             continue;
         std::string name;
         for (std::size_t column = 0; column < headings.size(); ++column)
             if (is_name_heading(headings[column]))
                 name += (name.empty() ? "" : " ") + cell_of(row, column);
+        // Before the first student, such a row is a note, such as the possible points.
+        if (id.empty() && (listed.empty() || config_files::trim(name).empty())) continue;
         marks.push_back({.name = name.empty() ? id : name,
                          .student = id,
-                         .problem = "no file has this student's ID",
+                         .problem = id.empty() ? "the roster has no ID for this student"
+                                               : "no file has this student's ID",
                          .is_graded = false,
                          .is_missing = true});
     }

@@ -55,7 +55,8 @@ bool is_source_code(std::string_view name) {
 
 Document::Document(std::string file_path, std::string_view bytes, std::string_view file_name)
     : path(std::move(file_path)), name(file_name.empty() ? split(path, '/').back() : file_name) {
-    auto decoded = decode(bytes);
+    is_misencoded = misencoded_text(bytes).has_value();
+    auto decoded = is_misencoded ? std::nullopt : decode(bytes);
     syntax = decoded ? syntax_of(name, *decoded) : Syntax::binary;
     text = std::move(decoded).value_or("");
     if (bytes.size() > config_size_max) {

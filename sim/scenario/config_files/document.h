@@ -32,8 +32,9 @@ struct Document {
     std::vector<YamlNode> nodes;   ///< one for each YAML document
     std::vector<Entries> entries;  ///< likewise
     std::optional<SyntaxError> error;
-    std::size_t number = 0;  ///< among several
-    std::string config_map;  ///< the one that it is part of
+    bool is_misencoded = false;  ///< see misencoded_text; it then counts as binary
+    std::size_t number = 0;      ///< among several
+    std::string config_map;      ///< the one that it is part of
 };
 
 bool is_source_code(std::string_view name);

@@ -20,6 +20,19 @@ std::optional<std::string> decode(std::string_view bytes) {
     return text;
 }
 
+std::optional<std::string> misencoded_text(std::string_view bytes) {
+    if (!bytes.contains('\0')) return std::nullopt;
+    static const RE2 control(R"([\x01-\x08\x0e-\x19])", RE2::Latin1);
+    // Read as UTF-16, these bytes would be ideographs.
+    static const RE2 single_byte_setting(R"([a-z.]{4} ?[=:])", RE2::Latin1);
+    std::string text(bytes);
+    std::erase(text, '\0');
+    const bool is_misencoded = scenario::decode_text(bytes).contains('\0')
+                                   ? !RE2::PartialMatch(text, control)
+                                   : RE2::PartialMatch(bytes, single_byte_setting);
+    return is_misencoded ? std::optional(std::move(text)) : std::nullopt;
+}
+
 std::vector<std::string_view> tokens(std::string_view text, std::string_view separators) {
     std::vector<std::string_view> parts;
     while (!text.empty()) {

@@ -17,6 +17,10 @@ namespace brokerscope::sim::config_files {
 /// Returns nothing for a binary file.
 std::optional<std::string> decode(std::string_view bytes);
 
+/// The ASCII characters of a file that is text, but not in one supported encoding. PowerShell's
+/// `>>` makes such files. Nothing for any other file.
+std::optional<std::string> misencoded_text(std::string_view bytes);
+
 using core::lowercase;
 using core::split;
 using core::trim;

@@ -363,6 +363,10 @@ constexpr Key scenario_keys[] = {
     {"versions", &versions_shape, {}, "the highest API versions that clients may use"},
     {"choices", &choices_shape, {}, "fixed values for individual random draws"},
     {"variants", &variants_shape, {}, "variations of this scenario"},
+    {"$schema",
+     &words_shape,
+     {},
+     "where an editor finds the JSON Schema; it has no effect on a run"},
     {"lesson", &lesson_shape, {}, "a lesson based on this scenario"},
 };
 

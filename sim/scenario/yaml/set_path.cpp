@@ -1,5 +1,6 @@
 #include "sim/scenario/yaml/set_path.h"
 
+#include "core/base/strings.h"
 #include "sim/scenario/format/validate.h"
 #include "sim/scenario/settings/setting_catalog.h"
 #include "sim/scenario/settings/setting_hints.h"
@@ -265,6 +266,9 @@ std::optional<Setting> parse_setting(std::string_view text, std::int32_t source,
     const std::string padded = std::string(equals + 1, ' ').append(text.substr(equals + 1));
     auto value = parse_document(padded, source, diagnostics, true);
     if (!value) return std::nullopt;
+    // A command line has no comments, so `Order #1` is one text.
+    if (value->kind == Node::Kind::scalar && value->plain && text.substr(equals).contains(" #"))
+        value->scalar = core::trim(text.substr(equals + 1));
     return Setting{std::string(text.substr(0, equals)), start, std::move(*value)};
 }
 

@@ -40,10 +40,11 @@ std::string yaml_scalar(std::string_view text) {
 BlockMap& BlockMap::add(std::string_view key, std::string_view yaml) {
     text_ += '\n' + yaml_scalar(key) + (yaml.starts_with('\n') ? ":" : ": ");
     // `yaml_scalar` escapes line breaks, so each one here starts a line of a nested block.
-    for (const char c : yaml) {
-        text_ += c;
-        if (c == '\n') text_ += "  ";
+    for (std::size_t end = yaml.find('\n'); end != yaml.npos; end = yaml.find('\n')) {
+        text_.append(yaml.substr(0, end + 1)).append("  ");
+        yaml.remove_prefix(end + 1);
     }
+    text_ += yaml;
     return *this;
 }
 

@@ -188,5 +188,19 @@ TEST(Scalars, a_group_id_that_needs_quotes_is_written_so_that_it_reads_back) {
     EXPECT_TRUE(again->cluster.groups.contains("my group"));
 }
 
+TEST(Scalars, full_width_punctuation_does_not_hide_a_setting_in_another) {
+    EXPECT_THAT(errors_in(with("acks: all, linger.ms: 5", "client.id: shop，acks：1")),
+                ElementsAre(HasSubstr("the value of client.id contains \"，\"")));
+    EXPECT_THAT(errors_in(with("acks: all", "client.id: 'shop，east'")), IsEmpty());
+}
+
+TEST(Scalars, a_value_on_the_command_line_has_no_comment) {
+    EXPECT_EQ(load(good_file, "f", {.sets = {"title=Order #1"}})->title.in("en"), "Order #1");
+}
+
+TEST(Scalars, an_editor_may_name_the_schema) {
+    EXPECT_THAT(errors_in("$schema: schema.json\n" + std::string(good_file)), IsEmpty());
+}
+
 }  // namespace
 }  // namespace brokerscope::sim::scenario

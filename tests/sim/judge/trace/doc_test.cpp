@@ -3,7 +3,7 @@
 
 #include "sim/judge/trace/causes/trace_index.h"
 #include "sim/judge/trace/packed_event.h"
-#include "tests/support/paths.h"
+#include "tests/support/generated_table.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -24,23 +24,27 @@ std::vector<std::string> lines_of_the_page() {
     return lines;
 }
 
-TEST(TraceDoc, has_every_kind_with_its_fields_in_alphabetical_order) {
-    static const std::regex row(R"(\| `([a-z.]+)` \| (.*?) \| .*)");
-    std::vector<std::string> kinds;
-    for (const std::string& line : lines_of_the_page()) {
-        if (line == "## Joins") break;
-        std::smatch match;
-        if (!std::regex_match(line, match, row)) continue;
-        const auto kind = trace::kind_index(match[1].str());
-        ASSERT_TRUE(kind.has_value()) << match[1] << " is no kind of event";
+/// Only the last column is written by hand.
+std::string event_rows(const std::string& before) {
+    auto kinds = trace::kind_names;
+    std::ranges::sort(kinds);
+    std::string rows;
+    for (const std::string_view kind : kinds) {
         std::string fields;
-        for (const FieldSchema& field : schema(*kind).fields)
+        for (const FieldSchema& field : schema(trace::kind_index(kind).value_or(0)).fields)
             fields += fmt::format("{}`{}`", fields.empty() ? "" : ", ", field.name);
-        EXPECT_EQ(match[2].str(), fields.empty() ? "none" : fields) << match[1];
-        kinds.push_back(match[1]);
+        std::smatch row;
+        const std::regex pattern(fmt::format(R"(\| `{}` \| [^|]* \| (.+) \|)", kind));
+        EXPECT_TRUE(std::regex_search(before, row, pattern)) << kind << " has no meaning yet";
+        rows += fmt::format("| `{}` | {} | {} |\n", kind, fields.empty() ? "none" : fields,
+                            row.empty() ? "" : row[1].str());
     }
-    EXPECT_TRUE(std::ranges::is_sorted(kinds));
-    EXPECT_EQ(kinds.size(), trace::kind_count);
+    return rows;
+}
+
+TEST(TraceDoc, has_every_kind_with_its_fields_in_alphabetical_order) {
+    expect_generated_table("docs/reference/events.md",
+                           "| Kind | Fields | Meaning |\n| --- | --- | --- |\n", event_rows);
 }
 
 TEST(TraceDoc, names_every_join) {
