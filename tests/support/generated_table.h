@@ -14,7 +14,7 @@
 namespace brokerscope {
 
 /// `header` is the table's first two lines. `rows_for` gets the rows that the page has now.
-inline void expect_generated_table(const std::string& page_name, std::string_view header,
+inline void expect_generated_table(const char* page_name, std::string_view header,
                                    const auto& rows_for) {
     const std::string path = source_path(page_name);
     std::ostringstream content;
