@@ -121,8 +121,8 @@ void read_value(const ShapedValue& view, NodeRefs& nodes, const Reading& reading
 }
 
 std::string write_value(const std::string& value, const Shape& shape) {
-    if (!value.empty()) return yaml_scalar(value);
-    return shape.scalar != Form::none && !shape.words.empty() ? std::string(shape.words[0]) : "";
+    const bool is_word = value.empty() && shape.scalar != Form::none && !shape.words.empty();
+    return is_word ? std::string(shape.words[0]) : yaml_scalar(value);
 }
 std::string write_value(core::Duration value, const Shape&) {
     return yaml_scalar(to_string(value));
@@ -149,7 +149,7 @@ std::string write_value(const Text& value, const Shape&) {
         return yaml_scalar(value.by_language.begin()->second);
     FlowMap map;
     for (const auto& [language, words] : value.by_language) map.add(language, yaml_scalar(words));
-    return map.empty() ? "" : map.text();
+    return map.text();
 }
 
 std::string write_value(const NodeRefs& value, const Shape&) {

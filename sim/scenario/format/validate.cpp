@@ -218,13 +218,6 @@ private:
             return add(entry.value,
                        fmt::format("expected a single value for {}, found {}{}", entry.key,
                                    show(entry.value), foreign_sign_hint(entry.key)));
-        // `{group.id: a，acks：1}` is valid YAML, in which the second setting is part of the first.
-        const std::string_view text = entry.value.scalar;
-        if (const auto sign = find_foreign_sign(text);
-            sign && entry.value.plain && (text.contains("：") || text.contains("，")))
-            return add(entry.value,
-                       fmt::format("the value of {} contains {}; replace it, or quote the value",
-                                   entry.key, sign->name));
         const auto value = normalize_setting(role, entry.key, entry.value.scalar);
         if (value) return;
         const core::ConfigKey* key = core::find_config(role, entry.key);

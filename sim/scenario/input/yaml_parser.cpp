@@ -115,7 +115,18 @@ private:
                 builder_.fail(cursor_.place_at(start), std::string(unclosed_quote));
             node.folds = find_folds(text_, start, text);
         }
+        if (author_ == Author::user && node.plain) check_hidden_key(node);
         builder_.add(std::move(node), view_of(scalar.anchor));
+    }
+
+    /// `{group.id: a，acks：1}` is valid YAML, in which the second key is part of the first value.
+    void check_hidden_key(const Node& node) {
+        if (!node.scalar.contains("，")) return;
+        static const RE2 key(R"(^[!-~]+， *[a-z][a-z._-]*[:：])");
+        if (RE2::PartialMatch(node.scalar, key))
+            builder_.fail(node.place,
+                          "this value contains \"，\" (a full-width comma) and another "
+                          "key; write \", \" and \": \", or quote the value");
     }
 
     void check_tag(Place place, const yaml_char_t* tag) {

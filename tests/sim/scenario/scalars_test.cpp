@@ -190,7 +190,7 @@ TEST(Scalars, a_group_id_that_needs_quotes_is_written_so_that_it_reads_back) {
 
 TEST(Scalars, full_width_punctuation_does_not_hide_a_setting_in_another) {
     EXPECT_THAT(errors_in(with("acks: all, linger.ms: 5", "client.id: shop，acks：1")),
-                ElementsAre(HasSubstr("the value of client.id contains \"，\"")));
+                ElementsAre(HasSubstr("a full-width comma")));
     EXPECT_THAT(errors_in(with("acks: all", "client.id: 'shop，east'")), IsEmpty());
 }
 
