@@ -126,7 +126,7 @@ void RunTools::compare() {
         return;
     }
     QMenu* menu = makePopup(&panels_.window, u"compareMenu"_s);
-    const auto entry = [&](const QString& text, const QString& id, auto choose) {
+    const auto entry = [&](const QString& text, const QString& id, const auto& choose) {
         menu->addAction(literalMenuText(text), this, choose)->setObjectName(id);
     };
     const scenario::Scenario& scenario = workspace_.recording().scenario();

@@ -144,6 +144,7 @@ bool WindowKeys::isLessons(const QKeyEvent& event) const {
 
 void WindowKeys::press(const QKeyEvent& event) {
     const auto key = lessonKeyOf(event);
+    if (!key) return;
     const bool repeats = key == LessonKey::up || key == LessonKey::down || key == LessonKey::digit;
     if (event.isAutoRepeat() && !repeats) return;  // a key that is held is one act
     panels_.lesson->press(*key, event.key() - Qt::Key_0);

@@ -95,6 +95,7 @@ struct ActionWriter {
     }
     std::string operator()(const OneOf& one_of) const {
         std::vector<std::string> actions;
+        actions.reserve(one_of.actions.size());
         for (const Action& action : one_of.actions) actions.push_back(write_action(action));
         return flow_list(actions);
     }
@@ -134,6 +135,7 @@ std::string write_nth(const Nth& nth) {
     if (nth.all) return "all";
     if (nth.matches.size() == 1) return fmt::to_string(nth.matches[0]);
     std::vector<std::string> numbers;
+    numbers.reserve(nth.matches.size());
     for (const std::int64_t match : nth.matches) numbers.push_back(fmt::to_string(match));
     return flow_list(numbers);
 }
