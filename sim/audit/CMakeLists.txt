@@ -4,6 +4,6 @@ brokerscope_library(sim/audit
             remedies.cpp scan.cpp scan_list.cpp scan_plan.cpp searches.cpp setup.cpp summary.cpp verdict.cpp
             wording.cpp
     DEPENDS sim/scenario/config_files sim/search/fault_search sim/session sim/run sim/explain
-            sim/picture/export sim/tell/report sim/judge/verdict sim/scenario core/base sim/audit/units
+            sim/tell/report sim/judge/verdict sim/scenario core/base sim/audit/units
             sim/judge/guarantee
     LIBRARIES fmt::fmt)

@@ -4,7 +4,7 @@
 #include "sim/cli/command_help.h"
 #include "sim/cli/early_exit.h"
 #include "sim/cli/output_files.h"
-#include "sim/crash_test/trial/trial_worker.h"
+#include "sim/crash_test/pool/trial_worker.h"
 #include "sim/language/catalog.h"
 #include "sim/platform/system.h"
 #include "sim/session/version.h"

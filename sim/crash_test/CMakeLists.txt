@@ -9,8 +9,8 @@ brokerscope_library(sim/crash_test
             trial/input_writer.cpp trial/instances.cpp trial/membership.cpp trial/outage.cpp
             trial/processing_watch.cpp trial/proxy_gate.cpp trial/request_watch.cpp trial/result_reader.cpp
             trial/supervisor.cpp trial/time_skipper.cpp trial/traffic.cpp trial/trial.cpp
-            trial/trial_context.cpp trial/trial_folders.cpp trial/trial_judge.cpp trial/trial_pool.cpp
-            trial/trial_worker.cpp
+            trial/trial_context.cpp pool/trial_folders.cpp pool/trial_judge.cpp pool/trial_pool.cpp
+            pool/trial_worker.cpp
     DEPENDS sim/serve sim/session/inspect sim/session sim/run sim/tell/report sim/judge/trace
             sim/scenario core/protocol core/base sim/scenario/input sim/serve/security sim/platform
             core/metadata core/record core/trace sim/judge/view sim/scenario/config_files sim/explain

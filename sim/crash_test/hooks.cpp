@@ -2,8 +2,8 @@
 
 #include "core/base/assert.h"
 #include "core/base/printable.h"
+#include "sim/crash_test/pool/trial_folders.h"
 #include "sim/crash_test/report/wording.h"
-#include "sim/crash_test/trial/trial_folders.h"
 
 #include <fmt/format.h>
 

@@ -1,14 +1,14 @@
 #include "sim/crash_test/search.h"
 
 #include "sim/crash_test/fault_plan.h"
+#include "sim/crash_test/pool/trial_folders.h"
+#include "sim/crash_test/pool/trial_judge.h"
+#include "sim/crash_test/pool/trial_pool.h"
 #include "sim/crash_test/problems.h"
 #include "sim/crash_test/report/wording.h"
 #include "sim/crash_test/results/account.h"
 #include "sim/crash_test/results/reference.h"
 #include "sim/crash_test/storms.h"
-#include "sim/crash_test/trial/trial_folders.h"
-#include "sim/crash_test/trial/trial_judge.h"
-#include "sim/crash_test/trial/trial_pool.h"
 
 #include <algorithm>
 #include <deque>

@@ -2,7 +2,7 @@
 
 #include "sim/cli/command.h"
 #include "sim/cli/output_files.h"
-#include "sim/crash_test/trial/trial_folders.h"
+#include "sim/crash_test/pool/trial_folders.h"
 #include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>

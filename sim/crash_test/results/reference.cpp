@@ -1,8 +1,8 @@
 #include "sim/crash_test/results/reference.h"
 
 #include "core/base/printable.h"
+#include "sim/crash_test/pool/trial_folders.h"
 #include "sim/crash_test/problems.h"
-#include "sim/crash_test/trial/trial_folders.h"
 
 #include <algorithm>
 #include <filesystem>

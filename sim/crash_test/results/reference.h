@@ -1,8 +1,8 @@
 #pragma once
 // The two runs without faults, whose results every trial is compared with.
 
+#include "sim/crash_test/pool/trial_pool.h"
 #include "sim/crash_test/search.h"
-#include "sim/crash_test/trial/trial_pool.h"
 
 #include <expected>
 #include <functional>

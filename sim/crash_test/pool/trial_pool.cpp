@@ -1,6 +1,6 @@
-#include "sim/crash_test/trial/trial_pool.h"
+#include "sim/crash_test/pool/trial_pool.h"
 
-#include "sim/crash_test/trial/trial_worker.h"
+#include "sim/crash_test/pool/trial_worker.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "sim/crash_test/trial/trial_worker.h"
+#include "sim/crash_test/pool/trial_worker.h"
 
 #include "sim/crash_test/trial/trial.h"
 #include "sim/platform/files.h"

@@ -1,9 +1,9 @@
-#include "sim/crash_test/trial/trial_judge.h"
+#include "sim/crash_test/pool/trial_judge.h"
 
 #include "sim/crash_test/frameworks.h"
+#include "sim/crash_test/pool/trial_folders.h"
 #include "sim/crash_test/report/wording.h"
 #include "sim/crash_test/results/account.h"
-#include "sim/crash_test/trial/trial_folders.h"
 
 #include <algorithm>
 #include <ranges>

@@ -1,4 +1,4 @@
-#include "sim/crash_test/trial/trial_folders.h"
+#include "sim/crash_test/pool/trial_folders.h"
 
 #include "core/base/printable.h"
 #include "sim/crash_test/outcome.h"
