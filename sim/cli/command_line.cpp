@@ -9,6 +9,8 @@
 #include "sim/platform/system.h"
 #include "sim/session/version.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <optional>
